@@ -40,6 +40,8 @@ export interface Animation {
   /** The servers that are no members at the start, by index. */
   readonly joiners?: readonly number[];
   readonly seed: number;
+  /** The first of the scenario's seeds. A recording does not know it. */
+  readonly firstSeed?: number;
   /** The verdict, or null while the run is still being simulated. */
   readonly verdict: 'pass' | 'fail' | 'inconclusive' | null;
   /** The expectations that this seed does not meet, and its warnings. */
@@ -185,6 +187,8 @@ export interface FaultBand {
    * The `--set` path of the scenario entry that sets the fault's time, such as `faults.0`, or null if there is none.
    */
   readonly entry: string | null;
+  /** For a repeated fault, the time between the entry's `at` and this repetition. */
+  readonly sinceFirstUs?: number;
   readonly verb: string;
   readonly nodes: readonly number[];
   /** The links on which no message arrives. */

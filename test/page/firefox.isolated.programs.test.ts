@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { firefox } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { copied } from './controls.js';
 
 const executablePath = (process.env.PATH ?? '')
   .split(delimiter)
@@ -15,7 +16,7 @@ const DRAFT = ['scenario: mine', 'protocol: paxos', 'run: { for: 1s, seeds: 2 }'
 const WAIT_MS = 180_000;
 
 it.skipIf(executablePath === undefined && process.env.CI === undefined)(
-  "Firefox plays the command line's run from a file, and keeps a draft and an answer",
+  "Firefox plays the command line's run from a file, opens a shared link, and keeps a draft and an answer",
   async () => {
     const directory = temporaryDirectory();
     splitbrain(['learn', '--site', '.', 'who-leads', 'scenarios/paxos/happy-path.yaml'], { directory });
@@ -41,6 +42,22 @@ it.skipIf(executablePath === undefined && process.env.CI === undefined)(
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
     await page.reload();
     await page.locator('option', { hasText: 'draft mine' }).waitFor({ state: 'attached' });
+
+    await page.goto(`${site}/lessons.html`);
+    await page.goto(`${site}/playground.html#details`);
+    await page.getByLabel('Example scenarios').selectOption({ index: 1 });
+    await page.getByRole('heading', { name: 'mine' }).waitFor();
+    await page.locator('.cm-content').press('Control+z');
+    expect(await page.locator('.cm-line').allTextContents()).toEqual(DRAFT);
+
+    await page.click('[data-node=n1]');
+    await page.locator('.caption', { hasText: 'n1 crashes' }).waitFor();
+    const link = await copied(page, 'Share');
+    await page.evaluate('localStorage.clear(); sessionStorage.clear()');
+    await page.goto(`${site}/lessons.html`);
+    await page.goto(link);
+    await page.locator('.caption', { hasText: 'n1 crashes' }).waitFor();
+    expect(await page.locator('.cm-line').allTextContents()).toEqual(DRAFT);
 
     await page.goto(`${site}/lessons.html`);
     await page.getByRole('button', { name: 'n4', exact: true }).click();

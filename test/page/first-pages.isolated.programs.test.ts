@@ -6,6 +6,7 @@ import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { sized } from '../size.js';
 import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
+import { copied } from './controls.js';
 
 const PRESSES = 10;
 const LAST_SENTENCE = 'No further decisions in sight';
@@ -116,6 +117,36 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await press(page, 'ArrowRight')).toEqual(end);
     expect(await page.getAttribute('.position', 'max')).toBe(endOfBar);
     expect(await page.textContent('.caption')).toContain('Click n1 to restart it');
+  });
+
+  it('has the caption of the last stop in its link, with and without a branch', async () => {
+    const file = pageOf('paxos/intro');
+    for (const isBranch of [false, true]) {
+      const { page } = await visit(file, '', { details: false });
+      if (isBranch) await page.click('[data-node=n1]');
+      const last = (await pressToEnd(page)).split('\n').at(-1);
+      expect(last).toMatch(/^No further decisions/);
+      const link = await copied(page, 'Share');
+      const other = await visit(file, link.slice(link.indexOf('#')), { details: false });
+      await expect.poll(() => stopOf(other.page)).toEqual(await stopOf(page));
+    }
+  });
+
+  it('opens a detector after every node has been heard', async () => {
+    const { page } = await visit(pageOf('heartbeat/intro'), '', { details: false });
+    const { seconds } = await stopOf(page);
+    const { stdout } = splitbrain([
+      'replay',
+      'heartbeat/intro',
+      '--seed',
+      '1',
+      '--until',
+      `${seconds + 0.001}s`,
+      '--trace',
+      '-',
+    ]);
+    const rows = stdout.split('\n').filter((line) => line.includes('"deliver"'));
+    expect(new Set(rows.map((line) => JSON.parse(line).from))).toEqual(new Set(['n1', 'n2', 'n3']));
   });
 
   it.each(['raft', 'primary-backup'])('fails over twice in a row in %s, from the last stop', async (protocol) => {

@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { GUTTER } from '../../web/histories/layout.js';
+import { directoryWith, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { accessibilityProblems, canvasText } from './audit.js';
 import { missing, visit } from './browser.js';
 
@@ -79,5 +80,39 @@ describe.skipIf(missing !== null)('the diagram of a history', () => {
     const { page } = await diagramOf(call(0, 'write', '1') + call(1, 'read', 'nil', '1'));
     expect(await page.getByRole('button', { name: 'Show conflict' }).count()).toBe(0);
     expect(await page.getByLabel('Legend').textContent()).toBe('succeeded');
+  });
+
+  it('draws a conflict as separate bars if thousands of operations lie within it', async () => {
+    const reads = call(3, 'read', 'nil', '2').repeat(2_000);
+    const { page } = await diagramOf(
+      call(0, 'write', '1') + call(1, 'write', '2') + reads + call(2, 'read', 'nil', '1'),
+    );
+    await page.setViewportSize({ width: 390, height: 800 });
+    const labels = (await labelsOn(page)).slice(0, 3);
+    const box = (await page.locator('canvas').boundingBox())!;
+    const pointed = new Map<string, number>();
+    for (const { y } of labels) {
+      for (let x = GUTTER + 4; x < box.width; x += 8) {
+        await page.mouse.move(box.x + x, box.y + y);
+        pointed.getOrInsert((await page.textContent('.pointed'))!, x);
+      }
+    }
+    const places = [...pointed].filter(([text]) => text.startsWith('process')).map(([, x]) => x);
+    expect(places).toHaveLength(3);
+    expect(places.filter((x, index) => x > (places[index - 1] ?? 0))).toHaveLength(3);
+  });
+
+  it('begins with the verdict of all histories and then the failure, in legible type on a phone', async () => {
+    const directory = directoryWith({ 'a.edn': call(0, 'write', '1') + call(1, 'read', 'nil', '1'), 'b.edn': STALE });
+    splitbrain(['check', 'a.edn', 'b.edn', '--model', 'cas-register', '--reporter', 'html=h.html'], { directory });
+    const { page } = await visit(join(directory, 'h.html'));
+    expect(await page.locator('h1, h2').allTextContents()).toEqual([
+      '✖ FAIL 2 histories: 1 fail, 1 pass',
+      'b.edn fails cas-register',
+      'a.edn holds cas-register',
+    ]);
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.locator('pre.narrow').first().waitFor();
+    expect(await page.evaluate(`getComputedStyle(document.querySelector('pre')).fontSize`)).toBe('12px');
   });
 });

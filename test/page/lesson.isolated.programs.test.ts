@@ -278,6 +278,21 @@ describe.skipIf(missing !== null)("a student's work", () => {
     expect(troubles).toEqual([]);
   });
 
+  it('on a puzzle is seen to be solved on a phone', async () => {
+    // The setup plays all of the solution but its last command.
+    const almostSolved = readFileSync(join(root, 'lessons/11-break-it.md'), 'utf8')
+      .replace(/## An unlogged decision.*/s, '')
+      .replace('solution: |', 'setup: |')
+      .replace('  deliver n2 n3 Accept', 'solution: deliver n2 n3 Accept');
+    const { page } = await visit(pageWith(almostSolved));
+    await page.setViewportSize({ width: 390, height: 500 });
+    await button(page, 'Deliver all').click();
+    await page.locator('.mark.pass').waitFor();
+    await expect.poll(async () => (await page.locator('.mark.pass').boundingBox())!.y).toBeGreaterThan(-1);
+    expect((await page.locator('.mark.pass').boundingBox())!.y).toBeLessThan(450);
+    expect(await page.textContent('.caption strong')).toMatch(/^✔ Goal achieved/);
+  });
+
   it('on an exercise has the run of its value after a reload, or names the value of the run', async () => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', 'raft-basics', '--html', '-o', file]);

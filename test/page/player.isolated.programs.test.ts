@@ -227,3 +227,36 @@ expect: { metrics: { ${bound} } }`;
     expect(await page.locator('.time-bar .missed').count()).toBe(0);
   });
 });
+
+describe.skipIf(missing !== null)('a change of a fault in the player', () => {
+  const REPEATED = `scenario: small
+protocol: raft
+nodes: 3
+run: { for: 4s, settle: 1s }
+faults: [{ at: 1s, repeatEvery: 1s, pause: leader, for: 200ms }]
+`;
+
+  it('moves a whole series by the distance that a later handle is dragged', async () => {
+    const { page } = await visit(pageFor(REPEATED).file);
+    const overview = page.locator('.overview canvas');
+    await overview.scrollIntoViewIfNeeded();
+    const { x, y, width } = (await overview.boundingBox())!;
+    // Seeking shows where a time lies.
+    const secondsAt = async (fraction: number) => {
+      await page.mouse.click(x + fraction * width, y + 45);
+      return clock(page);
+    };
+    const [quarter, half] = [await secondsAt(0.25), await secondsAt(0.5)];
+    const xOf = (seconds: number) => x + width * (0.25 + (0.25 * (seconds - quarter)) / (half - quarter));
+    await page.mouse.move(xOf(3), y + 8);
+    await page.mouse.down();
+    await page.mouse.move(xOf(3.3), y + 8);
+    await page.mouse.up();
+    await expect.poll(() => command(page)).toMatch(/faults\.0\.at=1(29|30|31)0ms/);
+  });
+
+  it('names the field that a change has added in its advice', async () => {
+    const { page } = await visit(pageFor(REPEATED).file, '#set=faults.0.crash%3Dn1');
+    expect(await page.textContent('main')).toContain('for: 200ms, crash: n1 }');
+  });
+});

@@ -254,3 +254,63 @@ describe.skipIf(missing !== null)('a draft', () => {
     await expect.poll(names).toEqual(['pasted', 'raft-split-brain', 'second']);
   });
 });
+
+describe.skipIf(missing !== null)('the editor of the playground', () => {
+  const paxos = (name: string, run = '{ for: 1s, seeds: 1 }') => `scenario: ${name}\nprotocol: paxos\nrun: ${run}\n`;
+
+  it('undoes only edits of the text that is open', async () => {
+    const { page, ready } = await playground();
+    const examples = page.getByLabel('Example scenarios');
+    const drafts = page.locator('option', { hasText: 'draft' });
+    const undo = () => page.locator('.cm-content').press('Control+z');
+    await write(page, paxos('first'));
+    await examples.selectOption('raft/split-brain');
+    await page.getByRole('heading', { name: 'raft-split-brain' }).waitFor();
+    await write(page, paxos('second'));
+    await examples.selectOption((await drafts.filter({ hasText: 'first' }).getAttribute('value'))!);
+    await page.getByRole('heading', { name: 'first' }).waitFor();
+    await undo();
+    expect([await editorText(page), await drafts.count()]).toEqual([paxos('first'), 2]);
+    await page.reload();
+    await ready();
+    await undo();
+    expect(await editorText(page)).toBe(paxos('first'));
+    await page.keyboard.type('#');
+    await undo();
+    expect(await editorText(page)).toBe(paxos('first'));
+  });
+
+  it("plays the loader's first seed, and keeps the user's seed until the first one changes", async () => {
+    const { page, ready } = await playground();
+    const seedAfter = async (name: string, run: string) => {
+      await write(page, paxos(name, run));
+      await button(page, 'Run').click();
+      await page.getByRole('heading', { name }).waitFor();
+      await ready();
+      return page.textContent('.run-name');
+    };
+    expect(await seedAfter('listed', '\n  for: 1s\n  seeds:\n    - 16\n    - 17')).toBe('seed 16');
+    expect(await seedAfter('commented', '{ for: 1s } # seed: 7')).toBe('seed 1');
+    expect(await seedAfter('quoted', '{ for: 1s, seeds: "5..9" }')).toBe('seed 5');
+    await button(page, 'Next seed').click();
+    await page.waitForURL(/seed=6/);
+    expect(await seedAfter('longer', '{ for: 2s, seeds: 5..7 }')).toBe('seed 6');
+  });
+
+  it('removes the error of a run when its text is edited, also if no run is shown', async () => {
+    const { page } = await playground();
+    const typo = paxos('mine').replace('protocol', 'protocl');
+    await write(page, typo);
+    await button(page, 'Run').click();
+    await page.locator('.problems').waitFor();
+    await write(page, paxos('mine'));
+    await page.locator('.problems').waitFor({ state: 'detached' });
+
+    await page.goto(`${page.url().split('#')[0]}#${new URLSearchParams({ plain: typo })}`);
+    await page.locator('.waiting pre').waitFor();
+    await write(page, paxos('mine'));
+    await page.getByText('Select Run').waitFor();
+    await button(page, 'Run').click();
+    await page.getByRole('heading', { name: 'mine' }).waitFor();
+  });
+});

@@ -101,6 +101,43 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('shows each variant in turn on a phone, names the one that it opens, and returns to it', async () => {
+    const variants = [1, 2, 3, 4, 5].map((ms) => `  with-a-latency-of-${ms}: { network.latency: ${ms}ms }`);
+    const text = VARIANTS.replace('2..13', '2..3').replace(/(?<=variants:\n).*/s, variants.join('\n'));
+    const directory = directoryWith({ 'a.yaml': text });
+    splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html'], { directory });
+    const { page } = await visit(join(directory, 'a.html'));
+    await page.setViewportSize(PHONE);
+    const table = page.locator('.family .wide-table');
+    const row = table.locator('tr', { hasText: 'recovery-time.max' });
+    const position = () => table.evaluate((frame) => frame.scrollLeft);
+    const seen = new Set<number>();
+    for (const _ of variants) {
+      const [name, frame] = [(await row.locator('th').boundingBox())!, (await table.boundingBox())!];
+      for (const [column, cell] of (await row.locator('td').all()).entries()) {
+        const { x, width } = (await cell.boundingBox())!;
+        if (x > name.x + name.width - 2 && x + width < frame.x + frame.width + 2) seen.add(column);
+      }
+      if (seen.size < variants.length) await button(page, 'more columns ›').first().click();
+    }
+    expect([...seen]).toEqual([0, 1, 2, 3, 4]);
+
+    const left = await position();
+    await row.getByRole('button').last().click();
+    await settled(page);
+    expect(await page.textContent('.run-name')).toMatch(/^with-a-latency-of-5 · seed [23]$/);
+    await press(page, 'd');
+    await page.goBack();
+    await report(page);
+    expect(await position()).toBe(left);
+
+    // The details are still open for the next run, so its address must say so.
+    await row.getByRole('button').last().click();
+    await page.waitForURL(/details/);
+    await page.reload();
+    await page.locator('main.detailed').waitFor();
+  });
+
   it("opens the seed behind a tile's maximum, and the seed of an outage", async () => {
     const directory = directoryWith({ 'a.yaml': LOST_WRITE });
     const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
@@ -245,6 +282,17 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('opens the seed of a regression where its worst period begins', async () => {
+    const directory = directoryWith({ 'a.yaml': VARIANTS.replace(/variants:.*/s, '') });
+    splitbrain(['run', 'a.yaml', '--reporter', 'baseline=main.json'], { directory });
+    const slower = ['--set', 'protocol.electionTimeout=400..500ms'];
+    splitbrain(['run', 'a.yaml', ...slower, '--baseline', 'main.json', '--reporter', 'html=a.html'], { directory });
+    const { page } = await visit(join(directory, 'a.html'));
+    await page.locator('.comparison').getByRole('button', { name: 'worst regression of recovery-time' }).click();
+    await settled(page);
+    expect(await page.textContent('output')).toBe('0.600 s');
+  });
+
   it('gives a regressed variant one verdict, counts once, and opens its worst seed', async () => {
     const directory = directoryWith({ 'a.yaml': VARIANTS });
     splitbrain(['run', 'a.yaml', '--reporter', 'baseline=main.json'], { directory });
@@ -300,6 +348,8 @@ describe.skipIf(missing !== null)('the report of a hunt', () => {
     expect(splitbrain(words, { directory }).code).toBe(1);
     const { page, troubles, ready } = await visit(join(directory, 'a.html'));
     expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await page.textContent('.finding')).toContain('planted bug vote-not-persisted');
+    expect(await page.locator('.finding .space-time').count()).toBeGreaterThan(0);
     const file = (await page.textContent('.finding .commands'))!.split(' ').at(-1)!;
     expect(readFileSync(join(directory, file), 'utf8')).toContain('vote-durability');
     const [, seed] = /Play opens seed (\d+) of the shrunk scenario/.exec((await page.textContent('.finding'))!)!;

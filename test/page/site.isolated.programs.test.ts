@@ -97,6 +97,19 @@ describe('the site', () => {
   );
 });
 
+describe.skipIf(missing !== null)('the way through the site', () => {
+  it("leads from a protocol's page and from the lessons to the home page, past no hidden control", async () => {
+    const { page } = await visit(join(site, 'playground.html'), '#scenario=paxos/intro&present', { details: false });
+    expect(await page.locator('.picker option:checked').textContent()).toBe('paxos/intro');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.waitForURL(/index\.html$/);
+    await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+    await page.getByRole('link', { name: '‹ Home' }).click();
+    await page.waitForURL(/index\.html$/);
+  });
+});
+
 describe("a lecturer's site", () => {
   const lesson = `# My <lock>
 

@@ -1,7 +1,9 @@
 import type { CheckVerdict } from '../../src/features/check/report/histories/checked-history.js';
 import type { HistoriesPage } from '../../src/report/page/opening.js';
+import { historyTotals } from '../../src/report/reporters/histories.js';
 import { viewport } from '../player/viewport.js';
 import { Preformatted } from '../preformatted.js';
+import { byVerdict, Headline } from '../report/verdict.js';
 import { HistoryDiagram } from './diagram.js';
 
 /** Below this window width, the report has shorter lines. */
@@ -13,16 +15,22 @@ const words: Readonly<Record<CheckVerdict, string>> = {
   pass: 'holds',
 };
 
-/** Shows each checked history as a diagram above its text report. */
+/** Shows each checked history as a diagram above its text report, worst first. */
 export function Histories({ histories }: { readonly histories: HistoriesPage }) {
   const isNarrow = viewport.value.width < WIDE_FROM;
+  const ordered = histories.toSorted(byVerdict);
+  const areSeveral = ordered.length > 1;
+  const Heading = areSeveral ? 'h2' : 'h1';
   return (
     <main class="report histories" aria-busy="false">
-      {histories.map(({ file, model, verdict, text, narrowText, picture }) => (
+      {areSeveral && (
+        <Headline verdict={ordered[0]!.verdict} title={historyTotals(ordered.map(({ verdict }) => verdict))} />
+      )}
+      {ordered.map(({ file, model, verdict, text, narrowText, picture }) => (
         <section key={file}>
-          <h1 class={`headline ${verdict}`}>
+          <Heading class={`headline ${verdict}`}>
             {file} {words[verdict]} <small>{model}</small>
-          </h1>
+          </Heading>
           {picture !== null && <HistoryDiagram picture={picture} />}
           <Preformatted class={isNarrow ? 'narrow' : 'wide'}>{isNarrow ? narrowText : text}</Preformatted>
         </section>

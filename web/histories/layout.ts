@@ -37,12 +37,29 @@ export interface Row {
 
 export const isInConflict = ({ operation }: Bar): boolean => operation.part !== null;
 
+/** A step of the conflict takes at least about this fraction of its span, however many other events lie within it. */
+const LEAST_STEP = 0.05;
+
+function eventsOf(operations: readonly PicturedOperation[]): readonly number[] {
+  const events = new Set(operations.flatMap(({ start, end }) => (end === null ? [start] : [start, end])));
+  return [...events].sort((a, b) => a - b);
+}
+
 export function barsOf(operations: readonly PicturedOperation[]): readonly Bar[] {
-  const moments = new Set(operations.flatMap(({ start, end }) => (end === null ? [start] : [start, end])));
-  const places = new Map([...moments].sort((a, b) => a - b).map((event, place) => [event, place]));
+  const events = eventsOf(operations);
+  const conflict = eventsOf(operations.filter(({ part }) => part !== null));
+  const stretch = Math.floor(LEAST_STEP * (events.indexOf(conflict.at(-1)!) - events.indexOf(conflict[0]!)));
+  const stretched = new Set(conflict.slice(0, -1));
+  const places = new Map<number, number>();
+  let place = 0;
+  for (const event of events) {
+    places.set(event, place);
+    place += stretched.has(event) ? 1 + stretch : 1;
+  }
   return operations.map((operation) => {
     const from = places.get(operation.start)!;
-    return { operation, from, to: operation.end === null ? from + UNANSWERED : places.get(operation.end)! };
+    const unanswered = UNANSWERED + (operation.part === null ? 0 : stretch);
+    return { operation, from, to: operation.end === null ? from + unanswered : places.get(operation.end)! };
   });
 }
 

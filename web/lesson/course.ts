@@ -4,7 +4,7 @@ import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../.
 import type { Animation } from '../animation.js';
 import { beginPuzzle, forgetBranch } from '../branch/branch.js';
 import { forgetStoredSteps } from '../branch/steps.js';
-import { orderOf, seedIn } from '../player/order.js';
+import { orderOf } from '../player/order.js';
 import { arrive, forgetDestination, hasDestination, playTo, prefersStillness } from '../player/playback.js';
 import { runFor, stop } from '../player/simulator.js';
 import * as state from '../player/state.js';
@@ -115,7 +115,7 @@ export function show(index: number): void {
     const commands = (attempt() ?? '').split('\n').filter(Boolean);
     whole = null;
     beginPuzzle({
-      order: { ...orderOf(text, seedIn(text), [], ownProtocol()), overrides: overridesOf(puzzle) },
+      order: { ...orderOf(text, null, [], ownProtocol()), overrides: overridesOf(puzzle) },
       takesSteps: true,
       from: { events: 0, atUs: 0 },
       setup: puzzle.setup,
@@ -125,7 +125,7 @@ export function show(index: number): void {
   else {
     whole = null;
     state.animation.value = null;
-    runFor(orderOf(text, seedIn(text), moments, ownProtocol()), (animation) => {
+    runFor(orderOf(text, null, moments, ownProtocol()), (animation) => {
       whole = { animation, text };
       open();
     });
@@ -245,16 +245,15 @@ function playAnswer(): void {
 export const shownValue = signal('');
 
 /** Shows one seed of the exercise with a value, starting just before its first fault or violation. */
-export function showValue(value: string, chosenSeed: number | null = null, variant: string | null = null): void {
+export function showValue(value: string, seed: number | null = null, variant: string | null = null): void {
   const text = solved(step().exercise!, value);
-  const seed = chosenSeed ?? seedIn(text);
   whole = null;
   batch(() => {
     state.animation.value = null;
     shownValue.value = value;
   });
   runFor({ ...orderOf(text, seed, [], ownProtocol()), variant }, (animation) => {
-    whole = { animation, text: `${seed} ${text}` };
+    whole = { animation, text: `${animation.seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);
     state.lessonTimesUs.value = null;
     state.beginUs.value = state.opening(animation);

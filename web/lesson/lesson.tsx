@@ -1,7 +1,9 @@
 import { Fragment, type RenderableProps } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Option } from '../../src/features/lessons/lesson.js';
+import { HomeLink } from '../player/home-link.js';
 import { arrive } from '../player/playback.js';
+import { hasSite } from '../player/state.js';
 import { Preformatted } from '../preformatted.js';
 import { answer, answers, at, back, forward, lesson, restartLesson, revealed, show, step } from './course.js';
 import { ExerciseTask } from './exercise.js';
@@ -41,7 +43,9 @@ export function LessonText({ onLeave, children }: RenderableProps<{ readonly onL
   useEffect(() => {
     // The explanation may be off-screen, so scroll to it.
     if (!isOpen) return;
-    if (innerWidth <= 900 && question !== null) document.querySelector('.options')?.scrollIntoView({ block: 'start' });
+    // On a phone, the result has priority over the end of the explanation.
+    const result = innerWidth <= 900 ? document.querySelector('.options, article .mark.pass') : null;
+    if (result !== null) result.scrollIntoView({ block: 'start' });
     else (document.querySelector('article > .go') ?? explanation.current)?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   return (
@@ -52,6 +56,7 @@ export function LessonText({ onLeave, children }: RenderableProps<{ readonly onL
             ‹ Lessons
           </button>
         )}
+        {onLeave === null && hasSite.value && <HomeLink />}
         {steps.map((each, place) => (
           <button
             key={each.title}

@@ -2,7 +2,8 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
-import { progress } from '../player/state.js';
+import { HomeLink } from '../player/home-link.js';
+import { hasSite, progress } from '../player/state.js';
 import { answersTo } from './answers.js';
 import { at, begin, beginnings, leave, lesson, show, step } from './course.js';
 import { LessonText } from './lesson.js';
@@ -90,6 +91,7 @@ export function Lessons({ lessons, title }: Course) {
 function List({ lessons, title: course = 'How distributed systems fail' }: Course) {
   return (
     <main class="lessons" aria-busy="false">
+      {hasSite.value && <HomeLink />}
       <h1>{course}</h1>
       <p>Each lesson pauses a run just before a decisive event. Predict what happens next, then watch the result.</p>
       <LinkProblem />

@@ -9,7 +9,7 @@ import type { Steered } from '../branch/steered.js';
 import { Caption } from '../player/caption.js';
 import { Stepping, Undo } from '../player/controls.js';
 import { hasPanels, Panels } from '../player/panels.js';
-import { branch, problems } from '../player/state.js';
+import { branch, moment, problems } from '../player/state.js';
 import { TimeBar } from '../player/time-bar.js';
 import { keepAttempt, solve } from './course.js';
 
@@ -73,12 +73,26 @@ function Attempt({ steered, goal }: { readonly steered: Steered; readonly goal: 
   );
 }
 
+/** The violation that solves a puzzle is the student's success, so it is not shown as a failure. */
+function PuzzleCaption({ steered, goal }: { readonly steered: Steered; readonly goal: Puzzle['goal'] }) {
+  const violation = steered.animation.violations.find(({ property }) => property === goal.target);
+  if (violation === undefined || moment.value.timeUs < violation.timeUs) return <Caption />;
+  return (
+    <div class="caption solved" aria-live="polite">
+      <strong>
+        ✔ Goal achieved: {goal.verb} {goal.target}
+      </strong>
+      <span>{violation.message}</span>
+    </div>
+  );
+}
+
 /** The stage of a puzzle, on which nothing happens unless the student chooses it. */
 export function PuzzleRun({ puzzle: { goal } }: { readonly puzzle: Puzzle }) {
   if (branch.value === null) return <section class="run empty">{problems.value.join('\n') || 'Simulating …'}</section>;
   return (
     <section class={hasPanels() ? 'run by-hand logs' : 'run by-hand'} aria-label="The run">
-      <Caption />
+      <PuzzleCaption steered={branch.value.steered} goal={goal} />
       <Stage />
       {hasPanels() && <Panels />}
       <div class="side">

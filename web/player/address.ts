@@ -4,7 +4,7 @@ import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
 import { draftSuffix } from '../editor/linked-draft.js';
 import { forgetNextAddress, noteNextAddress, replaceAddress } from './entries.js';
-import { link, linkTo, linkToRequest, parametersOf } from './link.js';
+import { followedLink, link, linkTo, linkToRequest, parametersOf } from './link.js';
 import * as state from './state.js';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
@@ -33,15 +33,19 @@ export function keepAddress(own: Order | null): () => void {
   let opened: string | undefined;
   // An interrupted action is replaced by the branch that results from it.
   let isChanged = link().has('act');
+  // The details stay open from an earlier run of a report, and a recording opens them by itself.
+  const opensDetails = link().has('details') || state.order.value?.recording !== undefined;
   return effect(() => {
     const order = state.order.value;
     const isReady = state.progress.value === null && state.linkedBranch.value === null && !isBusy.value;
     if (order === null || state.animation.value === null) return;
+    isChanged ||= state.showsPanels.value !== opensDetails;
     if (!isReady) {
       // The user may ask for another run before the first is ready.
       isChanged ||= state.isOutdated.value;
       const requested = linkToRequest();
       if (requested !== null) noteNextAddress(fragmentOf(requested, order, own));
+      else if (isChanged) noteNextAddress(`#${followedLink()}`);
       return;
     }
     const moment = state.playing.value ? state.moment.peek() : state.moment.value;

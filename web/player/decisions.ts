@@ -92,6 +92,7 @@ export interface LinkedPoint {
   readonly row: number | null;
   /** The trace row of the decision. */
   readonly told: number | null;
+  readonly isLastStop?: boolean;
 }
 
 const MILLISECOND_US = 1_000;
@@ -100,7 +101,7 @@ const MILLISECOND_US = 1_000;
  * Returns the moment that a link means. Timelines round their times to milliseconds, so a whole number of milliseconds
  * means what `replay` prints with that time: a decision if there is one, and otherwise the last such event.
  */
-export function momentOfLink(animation: Animation, { timeUs, row, told }: LinkedPoint): Moment {
+export function momentOfLink(animation: Animation, { timeUs, row, told, isLastStop = false }: LinkedPoint): Moment {
   const { time } = animation;
   const decisions = decisionsOf(animation);
   const exact = momentAt(animation, timeUs);
@@ -110,7 +111,7 @@ export function momentOfLink(animation: Animation, { timeUs, row, told }: Linked
     const isTold = (each: Chapter) => each.row === told && each.timeUs <= timeUs;
     // After the last main decision, the player also stops at details.
     const chapter = decisions.map((each) => each.chapter).findLast(isTold) ?? animation.chapters.findLast(isTold);
-    return fits ? { ...exact, row, chapter } : exact;
+    return fits ? { ...exact, row, chapter, ...(isLastStop && { isLastStop }) } : exact;
   }
   if (timeUs === 0 || timeUs % MILLISECOND_US !== 0) return exact;
   const isMeant = (eachUs: number) => Math.abs(eachUs - timeUs) < MILLISECOND_US && instant(eachUs) === instant(timeUs);

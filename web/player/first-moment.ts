@@ -9,6 +9,9 @@ const FIRST_OPERATIONS = 3;
 /** The first moment lies within this many trace rows, so that a long run can open before it is fully simulated. */
 const OPENING_ROWS = 20_000;
 
+/** The value in `Messages.fate` for a message that has arrived. */
+const DELIVERED = 1;
+
 const momentAfter = ({ time }: Animation, row: number): Moment => ({ row, timeUs: time[row - 1] ?? 0 });
 
 /** Returns the time before which the run must open, or infinity if the recording has not reached such a time. */
@@ -31,12 +34,20 @@ export function welcomingMoment(animation: Animation): Moment {
   const start = { timeUs: 0, row: steps[0] ?? 0 };
   if (isScripted) return start;
   const troubleUs = Math.min(openingLimitUs(animation), animation.untilUs);
-  // A detector's first heartbeats leave at time 0.
-  if (animation.isDetector && troubleUs > 0) return momentAt(animation, 0);
+  if (animation.isDetector && troubleUs > 0) return momentAt(animation, allHeardUs(animation, troubleUs));
   const earliest = servingMoment(animation, troubleUs) ?? start;
   const changes = Array.from(picture?.cluster.at ?? [], (row) => momentAfter(animation, row));
   const later = changes.filter(({ row, timeUs }) => row > earliest.row && timeUs < troubleUs);
   return [earliest, ...later].find(({ row }) => clusterAt(animation, row).isReady !== false) ?? earliest;
+}
+
+/** Returns the time by which a heartbeat of each sender has arrived, so that a crash visibly ends its heartbeats. */
+function allHeardUs({ messages: { from, fate, endUs } }: Animation, beforeUs: number): number {
+  const heardUs = new Map<number, number>();
+  for (const [index, sender] of from.entries()) {
+    if (fate[index] === DELIVERED && endUs[index]! < beforeUs) heardUs.getOrInsert(sender, endUs[index]!);
+  }
+  return Math.max(0, ...heardUs.values());
 }
 
 /** Returns the moment at which the first leader has served a few operations, or null if none is elected in time. */

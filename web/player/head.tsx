@@ -1,9 +1,11 @@
 import { computed } from '@preact/signals';
 import { returnToReport } from '../report/place.js';
 import { span } from '../words.js';
+import { HomeLink } from './home-link.js';
 import { Icon } from './icon.js';
 import { demonstrate } from './simulator.js';
 import * as state from './state.js';
+import { presenting } from './viewport.js';
 
 const { animation } = state;
 
@@ -30,7 +32,9 @@ export function Head() {
           ‹ report
         </button>
       )}
+      {state.hasSite.value && presenting.value && <HomeLink />}
       <h1>{title}</h1>
+      <RunName />
       <p class="about">
         {isOver.value && (plantedBug === undefined ? about : <b class="bad">With a planted bug: {plantedBug.about}</b>)}
       </p>
@@ -53,6 +57,15 @@ export function Head() {
       </button>
     </header>
   );
+}
+
+/** Names the variant and the seed. A saved schedule and a trace file have no seed. */
+function RunName() {
+  const { variant, seed, hash } = animation.value!;
+  const { schedule, recording } = state.order.value ?? {};
+  const hasSeed = schedule === undefined && (recording === undefined || hash !== '');
+  const parts = [variant, hasSeed && `seed ${seed}`].filter(Boolean);
+  return parts.length === 0 ? null : <span class="run-name">{parts.join(' · ')}</span>;
 }
 
 /**

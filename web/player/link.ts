@@ -4,7 +4,7 @@ import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import { actionsOf } from '../branch/request.js';
 import type { ActionPlace, Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';
-import { EDITED_FILE, editedOrder } from './order.js';
+import { chosenSeed, EDITED_FILE, editedOrder } from './order.js';
 import * as state from './state.js';
 
 /**
@@ -12,6 +12,14 @@ import * as state from './state.js';
  * run at that time, and `#at=2.1s&seed=3&set=network.loss%3D5%25` shows a different run.
  */
 export const link = () => new URLSearchParams(location.hash.slice(1));
+
+/** The parameters of a link whose run is still being simulated. The user can already open or close the details. */
+export function followedLink(): URLSearchParams {
+  const parameters = link();
+  if (state.showsPanels.value) parameters.set('details', '');
+  else parameters.delete('details');
+  return parameters;
+}
 
 export const parametersOf = (address: string) => new URLSearchParams(new URL(address, location.href).hash.slice(1));
 
@@ -48,7 +56,7 @@ export function withLink(own: Order): Order {
   const sets = asked.getAll('set').filter(isChange).map(parseOverride);
   return {
     ...order,
-    seed: seed !== null && /^\d+$/.test(seed) ? Number(seed) : order.seed,
+    ...(seed !== null && /^\d+$/.test(seed) && chosenSeed(Number(seed))),
     bug: named('bug'),
     variant: named('variant'),
     overrides: asked.has('set') ? sets : order.overrides,
@@ -70,7 +78,8 @@ export function linkTo(order: Order, moment: state.Moment | null, branch: Branch
     ...(moment !== null &&
       moment !== state.welcome.value && { at: asSeconds(branch?.steered.takeover.atUs ?? timeUs), row: String(row) }),
     ...(chapter !== undefined && { told: String(chapter.row) }),
-    seed: String(seed),
+    ...(moment?.isLastStop && { last: branch === null ? 'at' : 'then' }),
+    ...(order.earlierFirstSeed !== null && { seed: String(seed) }),
   });
   if (isEditable(order)) {
     fragment.set('bug', bug ?? '');
@@ -113,5 +122,6 @@ export function linkedActions(parameters: URLSearchParams): readonly ActionPlace
 export function linkedPoint(name: 'at' | 'then'): LinkedPoint | null {
   const timeUs = linkedMoment(name);
   const countOf = (field: string) => (/^\d+$/.test(link().get(field) ?? '') ? Number(link().get(field)) : null);
-  return timeUs === null ? null : { timeUs, row: countOf('row'), told: countOf('told') };
+  const isLastStop = link().get('last') === name;
+  return timeUs === null ? null : { timeUs, row: countOf('row'), told: countOf('told'), isLastStop };
 }

@@ -52,6 +52,7 @@ function followLink(left?: Entry): void {
   leaveAddress = keepAddress('order' in opening ? opening.order : null);
 }
 
+state.hasSite.value = 'lessons' in opening && opening.hasSite === true;
 state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
 if ('order' in opening || state.hasReport.value) followEntries(followLink);
 render(<Page />, document.getElementById('app')!);

@@ -1,21 +1,23 @@
 import type { Order } from '../../src/report/page/opening.js';
 
-/** Returns the first seed of a scenario, such as 1 for `seeds: 20`. */
-export function seedIn(text: string): number {
-  const [, one, listed, from] = /\bseed:\s*(\d+)|\bseeds:\s*(?:\[\s*(\d+)|(\d+)\s*\.\.)/.exec(text) ?? [];
-  return Number(one ?? listed ?? from ?? 1);
-}
+/** Returns the fields of a request that select a seed, whichever seeds the scenario lists. */
+export const chosenSeed = (seed: number) => ({ seed, earlierFirstSeed: undefined });
 
-/** Builds a run request for a scenario that is embedded in the page, without overrides. */
+/**
+ * Builds a run request for a scenario that is embedded in the page, without overrides.
+ *
+ * @param seed null for the scenario's first seed
+ */
 export function orderOf(
   text: string,
-  seed: number,
+  seed: number | null,
   moments: readonly string[] = [],
   protocol: Order['protocol'] = null,
 ): Order {
   return {
     file: 'scenario.yaml',
-    ...{ text, seed, moments, strict: false, variant: null, bug: null, overrides: [], protocol },
+    ...(seed === null ? { seed: 1, earlierFirstSeed: null } : chosenSeed(seed)),
+    ...{ text, moments, strict: false, variant: null, bug: null, overrides: [], protocol },
   };
 }
 

@@ -16,15 +16,16 @@ export function scrub(x: number, y: number, { width }: { width: number }, { type
   else state.dragged.value = { fault, atUs: Math.round(timeUs / 1e4) * 1e4 };
 }
 
-/** Reruns the scenario after a fault has been dragged to a new time. */
+/** Reruns the scenario after a fault has been dragged to a new time. A repeated fault moves as a whole. */
 export function drop() {
   const held = state.dragged.value;
   if (held === null) return;
   state.dragged.value = null;
-  const { entry, startUs } = animation.value!.faults[held.fault]!;
+  const { entry, startUs, sinceFirstUs = 0 } = animation.value!.faults[held.fault]!;
   if (entry === null || Math.abs(held.atUs - startUs) < 1e4) return;
-  const moved = withOverride(order.value!, { path: `${entry}.at`, value: asMilliseconds(held.atUs) });
-  run(moved, Math.max(0, held.atUs - 4 * animation.value!.latencyUs));
+  const firstUs = Math.max(0, held.atUs - sinceFirstUs);
+  const moved = withOverride(order.value!, { path: `${entry}.at`, value: asMilliseconds(firstUs) });
+  run(moved, Math.max(0, firstUs + sinceFirstUs - 4 * animation.value!.latencyUs));
 }
 
 export function pickEvent(x: number, y: number, { width, height }: { width: number; height: number }) {

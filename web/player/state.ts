@@ -19,6 +19,8 @@ export interface Moment {
   readonly row: number;
   /** The decision that the user has stepped to. One event can hold several. */
   readonly chapter?: Chapter | undefined;
+  /** True if the user has asked for the next decision, and there was none. */
+  readonly isLastStop?: boolean;
 }
 
 /** The times of the events that a lesson describes, or null to use the run's own chapters. */
@@ -44,15 +46,15 @@ export const isOutdated = signal(false);
 export const demonstration = signal<Order | null>(null);
 /** True if the page is a report from which runs can be opened. */
 export const hasReport = signal(false);
+/** True if the page belongs to a site, whose home page is `index.html`. */
+export const hasSite = signal(false);
 export const problems = signal<readonly string[]>([]);
 /** The fraction of the run that has been simulated, or null if no simulation is running. */
 export const progress = signal<number | null>(null);
 export const moment = signal<Moment>({ timeUs: 0, row: 0 });
 /** The moment at which the run opened by itself. While the player is still there, the caption says how to use it. */
 export const welcome = signal<Moment | null>(null);
-/** The moment at which the user asked for the next decision, and there was none. */
-export const lastStop = signal<Moment | null>(null);
-export const isAtLastStop = computed(() => moment.value === lastStop.value);
+export const isAtLastStop = computed(() => moment.value.isLastStop === true);
 /** The branch on the stage, or null while the stage shows the recorded run. */
 export const branch = signal<Branch | null>(null);
 /** The user's action or choice of a bug, while the worker is playing it. */

@@ -6,6 +6,7 @@ import { Changes } from './changes.js';
 import { Export } from './export.js';
 import { ShowFigures } from './figures.js';
 import { help } from './help.js';
+import { chosenSeed } from './order.js';
 import { Picture } from './pictures/canvas.js';
 import { drawBefore } from './pictures/overview.js';
 import { run } from './simulator.js';
@@ -64,7 +65,11 @@ export function WhatIf() {
     <footer>
       <label>
         seed
-        <button type="button" aria-label="Previous seed" onClick={() => change({ seed: Math.max(0, asked.seed - 1) })}>
+        <button
+          type="button"
+          aria-label="Previous seed"
+          onClick={() => change(chosenSeed(Math.max(0, asked.seed - 1)))}
+        >
           ‹
         </button>
         <input
@@ -73,11 +78,11 @@ export function WhatIf() {
           style={{ '--digits': String(asked.seed).length }}
           value={asked.seed}
           onChange={({ currentTarget: box }) => {
-            if (box.value !== '' && box.validity.valid) change({ seed: box.valueAsNumber });
+            if (box.value !== '' && box.validity.valid) change(chosenSeed(box.valueAsNumber));
             else box.value = String(asked.seed);
           }}
         />
-        <button type="button" aria-label="Next seed" onClick={() => change({ seed: asked.seed + 1 })}>
+        <button type="button" aria-label="Next seed" onClick={() => change(chosenSeed(asked.seed + 1))}>
           ›
         </button>
       </label>

@@ -12,7 +12,7 @@ import {
   remember,
   replaceAddress,
 } from '../player/entries.js';
-import { link, linkTo, linkToRequest } from '../player/link.js';
+import { followedLink, link, linkTo, linkToRequest } from '../player/link.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
@@ -79,7 +79,7 @@ async function packed(plain: URLSearchParams): Promise<URLSearchParams> {
   return parameters;
 }
 
-const hasRun = () => state.animation.value !== null || state.progress.value !== null;
+export const hasRun = (): boolean => state.animation.value !== null || state.progress.value !== null;
 
 /** After an edit, the address still describes the run on the screen. Without one, it describes a run of the new text. */
 const describesPlayer = () => !isEditedSinceRun.value || hasRun();
@@ -100,7 +100,7 @@ function playerParameters(shelf: Shelf): string {
   const ofRun = isLoading() ? linkToRequest() : linkToRun(shelf);
   if (ofRun !== null) return `${ofRun.split('#')[1]}${presenting.value ? '&present' : ''}${draftSuffix()}`;
   // The player is still following the address.
-  const parameters = link();
+  const parameters = followedLink();
   for (const name of ['scenario', ...Object.entries(PACKED_NAMES).flat()]) parameters.delete(name);
   return `${parameters}`;
 }

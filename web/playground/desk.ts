@@ -5,7 +5,7 @@ import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
 import { type ScenarioText, textsOf } from '../../src/scenario/text/scenario-text.js';
 import { forgetAnswer, makeRoomForRun } from '../editor/draft.js';
-import { EDITED_FILE, orderOf, seedIn } from '../player/order.js';
+import { EDITED_FILE, orderOf } from '../player/order.js';
 import { open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import type { SweepRequest } from '../simulation/sweep.js';
@@ -38,6 +38,8 @@ export function edit(shelf: Shelf, edited: string): void {
   text.value = edited;
   // An answer about the logs would be read as one for the edited text.
   forgetAnswer();
+  // The errors of the last run quote lines that may be gone. Without a run, the playground hides them itself.
+  if (state.animation.value !== null) state.problems.value = [];
 }
 
 /** Adds the files that a scenario refers to. Only the examples have such files, and several may use the same name. */
@@ -57,12 +59,10 @@ export function protocolOf(shelf: Shelf, scenario: string): Order['protocol'] {
   return [origin.value, ...shelf.examples].find(fits)?.protocol?.modules ?? null;
 }
 
-const firstSeedOf = (source: ScenarioText) => seedIn(textsOf(source).join('\n'));
-
 /** Requests a text as it is written. An example keeps its file name, so that the displayed command works. */
 export function writtenOrder(shelf: Shelf, scenario: string): Order {
   const source = sourceOf(shelf, scenario);
-  const order = { ...orderOf(scenario, firstSeedOf(source), [], protocolOf(shelf, scenario)), ...source };
+  const order = { ...orderOf(scenario, null, [], protocolOf(shelf, scenario)), ...source };
   return { ...order, file: exampleWith(shelf, scenario)?.file ?? order.file };
 }
 
@@ -71,12 +71,15 @@ export function currentOrder(shelf: Shelf): Order {
   const written = writtenOrder(shelf, text.value);
   const shown = state.order.value;
   if (shown === null || shown.file === EDITED_FILE) return written;
+  const isSeedSettled = shown.earlierFirstSeed === undefined;
   return {
     ...written,
     bug: shown.bug,
     overrides: shown.overrides,
     // An edit may choose other seeds, and may remove the variant.
-    seed: firstSeedOf(shown) === written.seed ? shown.seed : written.seed,
+    seed: shown.seed,
+    earlierFirstSeed:
+      isSeedSettled && shown.text !== written.text ? state.animation.value?.firstSeed : shown.earlierFirstSeed,
     variant: shown.text === written.text ? shown.variant : null,
     earlierVariant: shown.text === written.text ? shown.earlierVariant : (shown.variant ?? shown.earlierVariant),
   };

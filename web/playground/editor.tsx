@@ -19,9 +19,6 @@ interface Props {
   readonly onRun: () => void;
 }
 
-/** Marks the change with which the editor opens another text, which is no edit. */
-const OPENING = 'open';
-
 const look = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', color: 'var(--ink)', backgroundColor: 'var(--raised)' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
@@ -88,35 +85,30 @@ export function Editor({ text, schema, findProblems, onEdit, onRun }: Props) {
       dom.textContent = about;
       return { pos: start, above: true, create: () => ({ dom }) };
     });
-    const view = new EditorView({
-      root,
-      parent: root,
-      state: EditorState.create({
-        doc: text.value,
-        extensions: [
-          keymap.of([{ key: 'Mod-Enter', run: act }]),
-          basicSetup,
-          yaml(),
-          EditorView.lineWrapping,
-          look,
-          syntaxHighlighting(colours),
-          // Enter inserts a newline unless the user has selected a suggestion.
-          autocompletion({ override: [complete], selectOnOpen: false }),
-          hover,
-          linter(async ({ state }) =>
-            (await findProblems(state.doc.toString())).map((problem) => markOf(state.doc, problem)),
-          ),
-          EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML', tabindex: '0' }),
-          EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-            if (docChanged && !transactions.some((each) => each.isUserEvent(OPENING))) onEdit(state.doc.toString());
-          }),
-        ],
+    const extensions = [
+      keymap.of([{ key: 'Mod-Enter', run: act }]),
+      basicSetup,
+      yaml(),
+      EditorView.lineWrapping,
+      look,
+      syntaxHighlighting(colours),
+      // Enter inserts a newline unless the user has selected a suggestion.
+      autocompletion({ override: [complete], selectOnOpen: false }),
+      hover,
+      linter(async ({ state }) =>
+        (await findProblems(state.doc.toString())).map((problem) => markOf(state.doc, problem)),
+      ),
+      EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML', tabindex: '0' }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged) onEdit(state.doc.toString());
       }),
-    });
+    ];
+    const stateOf = (doc: string) => EditorState.create({ doc, extensions });
+    const view = new EditorView({ root, parent: root, state: stateOf(text.value) });
     const stop = effect(() => {
       const wanted = text.value;
-      if (wanted !== view.state.doc.toString())
-        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: wanted }, userEvent: OPENING });
+      // Another text begins its own history, because Undo would otherwise overwrite it with the previous text.
+      if (wanted !== view.state.doc.toString()) view.setState(stateOf(wanted));
     });
     // Keep the player's shortcuts from firing while the user types.
     const own = (event: Event) => event.stopPropagation();

@@ -38,7 +38,7 @@ export function Picker({ shelf }: { readonly shelf: Shelf }) {
               .filter(({ name }) => name.startsWith(`${folder}/`))
               .map(({ name, about }) => (
                 <option key={name} value={name} title={about}>
-                  {name.slice(folder.length + 1)}
+                  {name}
                 </option>
               ))}
           </optgroup>

@@ -1,13 +1,23 @@
 import { useCallback, useEffect } from 'preact/hooks';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import { plant } from '../branch/branch.js';
+import { chosenSeed } from '../player/order.js';
 import { Player } from '../player/player.js';
 import { LinkToScreen } from '../player/share.js';
 import { findProblems } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
-import { addEntry, addressesRead, keepAddress, linkProblem, linkToScreen, showReport, wantsReport } from './address.js';
+import {
+  addEntry,
+  addressesRead,
+  hasRun,
+  keepAddress,
+  linkProblem,
+  linkToScreen,
+  showReport,
+  wantsReport,
+} from './address.js';
 import {
   currentOrder,
   edit,
@@ -99,22 +109,35 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
           {!isEditedSinceRun.value && <VariantPicker play={play} />}
           <div role="status">
             {outcome !== null && <Verdict outcome={outcome} onOpen={report === null ? openReport : null} />}
-            {isEditedSinceRun.value && report === null && <p>The player shows a run of the text before your edit.</p>}
+            {isEditedSinceRun.value && hasRun() && report === null && (
+              <p>The player shows a run of the text before your edit.</p>
+            )}
           </div>
         </div>
       </section>
       {report === null ? (
         <LinkToScreen.Provider value={link}>
-          <Player compactBelow={1700} />
+          {isEditedSinceRun.value && !hasRun() ? <NoRun /> : <Player compactBelow={1700} />}
         </LinkToScreen.Provider>
       ) : (
         <SweepReport
           outcome={report}
-          onWatch={({ seed, variant, around }) => addEntry(shelf).then(() => play({ seed, variant }, around))}
+          onWatch={({ seed, variant, around }) =>
+            addEntry(shelf).then(() => play({ ...chosenSeed(seed), variant }, around))
+          }
           onClose={() => showReport(false)}
         />
       )}
     </div>
+  );
+}
+
+/** Replaces the errors of a text that the user has edited since. */
+function NoRun() {
+  return (
+    <main class="waiting" aria-busy="false">
+      <p>Select Run to play the edited scenario.</p>
+    </main>
   );
 }
 

@@ -14,7 +14,7 @@ export function Failure({
   readonly failure: FailurePage;
   readonly children: ComponentChildren;
 }) {
-  const { violation, assumption, causes, diagram, further, commands } = failure;
+  const { violation, diagram, commands } = failure;
   if (violation === null && diagram === null && commands === '') return children;
   return (
     <section class={violation === null ? 'panel' : 'panel violation'}>
@@ -28,14 +28,23 @@ export function Failure({
           <p class="statement">{violation.message}</p>
         </>
       )}
+      <Explanation {...failure} />
+      {children}
+      {commands !== '' && <Preformatted class="commands">{commands}</Preformatted>}
+    </section>
+  );
+}
+
+/** The causes of a failure, and the events that lead to it. */
+export function Explanation({ assumption, causes, diagram, further }: FailurePage) {
+  return (
+    <>
       {assumption !== '' && <p class="assumption">{assumption}</p>}
       {causes.map((cause) => (
         <p key={cause}>{cause}</p>
       ))}
       {diagram !== null && <SpaceTime {...diagram} />}
       {further !== '' && <Preformatted>{further}</Preformatted>}
-      {children}
-      {commands !== '' && <Preformatted class="commands">{commands}</Preformatted>}
-    </section>
+    </>
   );
 }

@@ -2,6 +2,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { FindingPage, HuntPage } from '../../src/report/page/hunt-page.js';
 import { findingKey } from '../player/linked-run.js';
 import { Preformatted } from '../preformatted.js';
+import { Explanation } from './failure.js';
 import { leaveReport, restorePlace } from './place.js';
 import { Badge, Headline } from './verdict.js';
 
@@ -33,14 +34,16 @@ export function Hunt({ hunt: { findings, text } }: { readonly hunt: HuntPage }) 
 }
 
 function Finding({ finding, index }: { readonly finding: FindingPage; readonly index: number }) {
-  const { title, verdict, message, facts, command, run } = finding;
+  const { title, verdict, message, facts, failure, command, run } = finding;
   return (
     <section class={verdict === 'fail' ? 'panel finding violation' : 'panel finding'}>
       <h2>
         {verdict !== null && <Badge verdict={verdict} />} {title}
       </h2>
-      <p class="statement">{message}</p>
+      {/* The diagram shows the saved scenario, whose nodes and values may differ from those of the seed. */}
+      <p class="statement">{failure?.violation?.message ?? message}</p>
       {facts.length > 0 && <p class="aside">{facts.join(' · ')}</p>}
+      {failure !== null && <Explanation {...failure} />}
       {typeof run === 'string' ? (
         <p class="aside">The page cannot play this finding. {run}</p>
       ) : (

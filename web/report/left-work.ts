@@ -8,7 +8,7 @@ import * as state from '../player/state.js';
 import { keyOfPage, loadInTab, saveInTab } from '../storage.js';
 
 /** The parameters that only choose what the user watches. */
-const VIEWING = ['run', 'seed', 'at', 'row', 'told', 'details'];
+const VIEWING = ['run', 'seed', 'at', 'row', 'told', 'last', 'details'];
 
 const key = () => keyOfPage('splitbrain-left-work');
 const leftEntries = () => (loadInTab(key()) ?? []) as readonly Entry[];

@@ -4,8 +4,24 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /** Widths are fractional, but the scroll position is rounded. */
 const ROUNDING_PX = 1;
-/** A step leaves part of the previous columns in sight. */
-const STEP = 0.6;
+
+/** Returns the distance to scroll so that the next column that is cut off becomes the first in sight. */
+function stepIn(frame: HTMLElement, direction: 1 | -1): number {
+  const rows = [...frame.querySelectorAll('tr')].map(({ cells }) => [...cells]);
+  const cells = rows.reduce((longest, row) => (row.length > longest.length ? row : longest));
+  const isPinned = (cell: Element) => getComputedStyle(cell).position === 'sticky';
+  const boxOf = (element: Element) => element.getBoundingClientRect();
+  const { left: edge, right } = boxOf(frame);
+  // The pinned names of the rows cover the columns that scroll under them.
+  const left = Math.max(edge, ...cells.filter(isPinned).map((cell) => boxOf(cell).right));
+  const columns = cells.filter((cell) => !isPinned(cell)).map(boxOf);
+  const distance =
+    direction === 1
+      ? (columns.find((column) => column.right > right + ROUNDING_PX)?.left ?? right) - left
+      : right - (columns.findLast((column) => column.left < left - ROUNDING_PX)?.right ?? left);
+  // A column may be wider than the room for it.
+  return direction * (distance > ROUNDING_PX ? distance : right - left);
+}
 
 /** A table that scrolls sideways on a narrow screen, so it must be reachable with the keyboard. */
 export function WideTable({ label, children }: { readonly label: string; readonly children: ComponentChildren }) {
@@ -20,7 +36,7 @@ export function WideTable({ label, children }: { readonly label: string; readonl
     observer.observe(frame.current!);
     return () => observer.disconnect();
   }, []);
-  const step = (direction: number) => frame.current!.scrollBy(direction * STEP * frame.current!.clientWidth, 0);
+  const step = (direction: 1 | -1) => frame.current!.scrollBy(stepIn(frame.current!, direction), 0);
   const { left, right } = hidden.value;
   return (
     <div>

@@ -26,7 +26,10 @@ export function isExtreme(statistic: unknown): statistic is Extreme {
 }
 
 /** Reads the runs once, because a large sweep keeps them on disk. */
-export function extremesOf({ runs, evidence }: ScenarioResult): FindExtreme {
+export function extremesOf({
+  runs,
+  evidence,
+}: Pick<ScenarioResult, 'evidence'> & { readonly runs: Iterable<RunResult> }): FindExtreme {
   const extremes = new Map<string, Record<Extreme, Seen>>();
   for (const run of runs) {
     for (const seen of samplesOf(run)) {

@@ -1,4 +1,5 @@
 import type { Verdict } from '../../runner/result.js';
+import type { FailurePage } from './failure-page.js';
 import type { Order } from './order.js';
 
 /** The data that the HTML report displays for a hunt. */
@@ -18,6 +19,8 @@ export interface FindingPage {
   readonly verdict: Verdict | null;
   readonly message: string;
   readonly facts: readonly string[];
+  /** How the saved scenario fails, as in the report of `run`, or null if it was not explained. */
+  readonly failure: FailurePage | null;
   /** The command that replays the finding, or null if its scenario was not saved. */
   readonly command: string | null;
   /** The run, or the reason why the page cannot play it. */

@@ -16,7 +16,7 @@ export type Opening<Lesson> =
   | { readonly sweep: SweepPage }
   | { readonly comparison: ComparisonPage }
   | { readonly hunt: HuntPage }
-  | { readonly lessons: readonly Lesson[]; readonly title?: string | undefined }
+  | { readonly lessons: readonly Lesson[]; readonly title?: string | undefined; readonly hasSite?: true }
   | { readonly histories: HistoriesPage };
 
 export type HistoriesPage = readonly {

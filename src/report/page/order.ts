@@ -5,6 +5,11 @@ import type { ScenarioText } from '../../scenario/text/scenario-text.js';
 export interface Order extends ScenarioText {
   readonly file: string;
   readonly seed: number;
+  /**
+   * Set until the loader has read a new text. `seed` then applies only if this is still the scenario's first seed.
+   * Otherwise, the page plays the first seed. Null means that the user has chosen no seed.
+   */
+  readonly earlierFirstSeed?: number | null | undefined;
   readonly strict: boolean;
   readonly variant: string | null;
   /** The variant that was chosen before an edit. It applies if `variant` is null and the text still defines it. */

@@ -28,6 +28,7 @@ import { type FamilyPage, familyPages } from './family-page.js';
 import { allMetricsTable, type FiguresPage, type FigureTable, figuresPage } from './figures-page.js';
 import type { HuntPage } from './hunt-page.js';
 import type { Choice, Source } from './order.js';
+import { withRegressionTimes } from './regression-times.js';
 
 export type { Choice, Source };
 
@@ -116,7 +117,7 @@ export function sweepPage(
   const sources: Source[] = [];
   const figures = mainColumnsOf(results);
   const finders = results.map(extremesOf);
-  const compared = comparison?.page?.() ?? null;
+  const compared = comparison?.page === undefined ? null : withRegressionTimes(comparison.page(), results);
   const scenarios = results.map((result, index): ScenarioPage => {
     const find = finders[index]!;
     const { source, choice } = player!.originOf(result);

@@ -26,9 +26,14 @@ export function historiesReport(
   const isLine = (text: string | undefined) => text?.indexOf('\n') === text!.length - 1;
   // Single-line reports are printed on consecutive lines, and longer reports are separated by a blank line.
   const blocks = texts.map((text, index) => (isLine(text) && isLine(texts[index + 1] ?? '') ? text : `${text}\n`));
+  return `${blocks.join('')}${historyTotals(reports.map((report) => worstOf([report])))}\n`;
+}
+
+/** Counts the verdicts of several histories, as in `3 histories: 1 fail, 2 pass`. */
+export function historyTotals(verdicts: readonly Verdict[]): string {
   const counts = (['fail', 'inconclusive', 'pass'] as const).map((verdict) => {
-    const count = reports.filter((report) => worstOf([report]) === verdict).length;
+    const count = verdicts.filter((each) => each === verdict).length;
     return count === 0 ? [] : [`${count} ${verdict}`];
   });
-  return `${blocks.join('')}${plural(reports.length, 'history', 'histories')}: ${counts.flat().join(', ')}\n`;
+  return `${plural(verdicts.length, 'history', 'histories')}: ${counts.flat().join(', ')}`;
 }

@@ -18,7 +18,7 @@ export const html: Reporter = {
     pageOf(page!, huntPage ? { hunt: huntPage } : { comparison: report.page!() }),
 };
 
-const COLUMNS = { wide: 100, narrow: 60 };
+const COLUMNS = { wide: 100, narrow: 46 };
 
 /** Renders each history as a diagram above its text report. */
 function historiesPage(reports: readonly CheckReport[], { page }: CheckContext): string {

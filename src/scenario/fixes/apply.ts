@@ -36,11 +36,18 @@ export function fieldOnOneLine(text: string, field: string): string | null {
 export function onOneLine(tree: Tree): string {
   if (tree.kind === 'list') return `[${tree.items.map(onOneLine).join(', ')}]`;
   if (tree.kind === 'map') {
-    const fields = tree.entries.map(({ keySpan, value }) => `${textAt(keySpan)}: ${onOneLine(value)}`);
+    const fields = tree.entries.map((entry) => `${keyOf(entry)}: ${onOneLine(entry.value)}`);
     return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
   }
   const written = textAt(tree.span);
   return /^[^"'].*[,[\]{}]|\n/.test(written) ? JSON.stringify(tree.text) : written;
+}
+
+/** The span of a key that a flag or a dotted path has added does not hold that key. */
+function keyOf({ key, keySpan }: MapEntry): string {
+  const written = textAt(keySpan);
+  if (written.replace(/^["']|["']$/g, '') === key) return written;
+  return /^[\w.-]+$/.test(key) ? key : JSON.stringify(key);
 }
 
 function applied(text: string, edit: Edit): string | null {

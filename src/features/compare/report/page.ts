@@ -1,4 +1,4 @@
-import type { ComparedRow, ComparisonPage, NotableSeed } from '../../../report/page/comparison-page.js';
+import type { ComparedRow, ComparisonPage, NotableSeed, RegressedSeed } from '../../../report/page/comparison-page.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { asInvoked, viewCommand } from '../../../text/commands.js';
 import { figure } from '../../../text/quantities.js';
@@ -47,14 +47,18 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
 /** The most buttons for much worse seeds. The text names all of them. */
 const MOST_WORSE_SEEDS = 5;
 
-function notableSeedsOf(scenario: ScenarioComparison): readonly NotableSeed[] {
+function notableSeedsOf(scenario: ScenarioComparison): readonly (NotableSeed & RegressedSeed)[] {
   const main = regressionsOf(scenario).find(({ worstSeed }) => worstSeed !== null);
   const worst = main?.worstSeed?.seed;
   const worse = (scenario.worseSeeds ?? []).filter((seed) => seed !== worst).slice(0, MOST_WORSE_SEEDS);
   return [
-    ...(main === undefined ? [] : [{ seed: worst!, why: `worst regression of ${nameOf(main)}` }]),
-    ...worse.map((seed) => ({ seed, why: 'much worse' })),
+    ...(main === undefined ? [] : [{ seed: worst!, harm: harmOf(main), why: `worst regression of ${nameOf(main)}` }]),
+    ...worse.map((seed) => ({ seed, harm: main && harmOf(main), why: 'much worse' })),
   ];
+}
+
+function harmOf({ name, moreIsBetter }: MetricComparison): RegressedSeed['harm'] {
+  return { metric: name.replace(/\.(not-reached|slow-seeds)$/, ''), extreme: moreIsBetter ? 'min' : 'max' };
 }
 
 function viewCommandsOf(scenario: ScenarioComparison): readonly string[] {
@@ -72,6 +76,6 @@ function rowOf(metric: MetricComparison): ComparedRow {
     histogram,
     cells: cellsOf(metric),
     limits,
-    ...(worstSeed && { worst: { seed: worstSeed.seed } }),
+    ...(worstSeed && { worst: { seed: worstSeed.seed, harm: harmOf(metric) } }),
   };
 }

@@ -1,11 +1,15 @@
 import { existsSync } from 'node:fs';
 import { UsageError } from '../../../options/usage-error.js';
-import { chooseRun, type SeedChoice } from '../../../platform/load/failing-seed.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../../../platform/load/failing-seed.js';
 import { pageOrder } from '../../../platform/load/page-request.js';
+import { withPool } from '../../../platform/pool/pool.js';
+import { Stop } from '../../../platform/pool/stop.js';
+import { explainFailures } from '../../../platform/sweeps/explain-failures.js';
 import { MOST_RECORDINGS } from '../../../platform/sweeps/record-for-report.js';
-import { COLUMNS } from '../../../report/page/failure-page.js';
+import { COLUMNS, type FailurePage, failurePage } from '../../../report/page/failure-page.js';
 import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
 import { plainPainter } from '../../../report/painter.js';
+import { resultOfSeed } from '../../../runner/sweep/sweep.js';
 import { forStoring, replayFileCommand } from '../../../text/commands.js';
 import { recordChosen } from '../../replay/node/index.js';
 import type { Finding, HuntResult } from '../generate/result.js';
@@ -13,7 +17,10 @@ import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '.
 
 export type PageOptions = Pick<SeedChoice, 'strict' | 'signal'>;
 
-interface Listed extends Omit<FindingPage, 'run' | 'command'> {
+/** Each explanation reruns its scenario many times. */
+const MOST_EXPLAINED = 5;
+
+interface Listed extends Omit<FindingPage, 'run' | 'command' | 'failure'> {
   readonly file: string | null;
   /** Describes the saved scenario, whose seed may differ from the one that the hunt found. */
   readonly saved?: string;
@@ -29,18 +36,23 @@ export async function huntPage(result: HuntResult, options: PageOptions): Promis
     const run = isLost ? 'This seed did not finish.' : await runOf(file, options, recorded < MOST_RECORDINGS);
     const played = typeof run === 'string' || saved === undefined ? [] : [`Play opens seed ${run.seed} of ${saved}`];
     const facts = [...listed.facts, ...played];
-    findings.push({ ...listed, facts, run, command: file && forStoring(() => replayFileCommand(file)) });
+    const isExplained = listed.verdict === 'fail' && typeof run !== 'string' && findings.length < MOST_EXPLAINED;
+    const failure = isExplained ? await failureIn(file!, options) : null;
+    findings.push({ ...listed, facts, run, failure, command: file && forStoring(() => replayFileCommand(file)) });
   }
   const text = forStoring(() => huntText(result, plainPainter, COLUMNS));
-  return { verdict: result.verdict, title: summaryOf(result), findings, text };
+  const [bug = null, ...others] = new Set(result.findings.map((finding) => finding.bug));
+  const planted = bug === null || others.length > 0 ? '' : `, with the planted bug ${bug}`;
+  return { verdict: result.verdict, title: summaryOf(result) + planted, findings, text };
 }
 
 function listedIn(result: HuntResult): readonly Listed[] {
   const found = (result.configurations ?? [result]).flatMap((search): readonly Listed[] => {
-    const factsOf = ({ seed, needs }: { readonly seed: number; readonly needs: string }) => [
+    const factsOf = ({ seed, needs, bug = null }: Pick<Finding, 'seed' | 'needs'> & Partial<Finding>) => [
       ...(search === result ? [] : [titleOf(search)]),
+      ...(bug === null ? [] : [`planted bug ${bug}`]),
       `found in seed ${seed}`,
-      `reproduces with ${needs}`,
+      `faults and options in its scenario: ${needs}`,
     ];
     const failures = search.findings.map((finding): Listed => {
       const { property, cause, message, file } = finding;
@@ -82,6 +94,25 @@ function savedScenarioOf({ file, isShrunk, isKnown }: Pick<Finding, 'file' | 'is
   return isShrunk && file !== null && !isArtifact(file) ? 'the shrunk scenario' : 'the saved scenario';
 }
 
+function savedRun(file: string, strict: PageOptions['strict']): Promise<OneRun> {
+  // An artifact says itself whether its run was strict.
+  return chooseRun(file, isArtifact(file) ? {} : { strict }, 'view');
+}
+
+/** Returns null if the saved scenario does not fail again. */
+async function failureIn(file: string, options: PageOptions): Promise<FailurePage | null> {
+  const chosen = await savedRun(file, options.strict);
+  const { subject, strict } = chosen;
+  return withPool(undefined, { size: 1 }, async (pool) => {
+    const { ran } = await recordChosen(chosen, { pool, signal: options.signal });
+    const result = ran && resultOfSeed(subject.scenario, ran.result);
+    if (result?.evidence.firstFailure == null) return null;
+    using stop = new Stop(options.signal);
+    const details = await explainFailures([result], { subjects: [subject], strict, jobs: 1, stop, pool });
+    return forStoring(() => failurePage(result, details.get(result) ?? null));
+  });
+}
+
 async function runOf(
   file: string | null,
   { strict, signal }: PageOptions,
@@ -89,8 +120,7 @@ async function runOf(
 ): Promise<FindingPage['run']> {
   if (file === null || !existsSync(file)) return 'Its scenario was not saved on this machine.';
   try {
-    // An artifact says itself whether its run was strict.
-    const chosen = await chooseRun(file, isArtifact(file) ? {} : { strict }, 'view');
+    const chosen = await savedRun(file, strict);
     return await pageOrder(chosen.subject, chosen, async () => {
       if (!canRecord) throw new UsageError(`A report holds at most ${MOST_RECORDINGS} recordings.`);
       const { ran, lost } = await recordChosen(chosen, { signal, isForPage: true });

@@ -63,7 +63,7 @@ export async function writeSite(
   const picture = readFileSync(join(packageRoot(), 'docs/pictures/player.png'), 'base64');
   const pages = new Map([
     ['index.html', staticPage('index.html', heading, startPage(heading, picture, lessons, examples))],
-    ['lessons.html', pageOf(playerPage(), { lessons, title })],
+    ['lessons.html', pageOf(playerPage(), { lessons, title, hasSite: true })],
     ['playground.html', read('dist/web/playground.html').replace('{{opening}}', packed)],
     ...manualPages(examples),
   ]);
