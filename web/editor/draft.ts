@@ -44,7 +44,11 @@ const subject = computed((): Omit<LogsQuestion, 'asked'> | null => {
   if (servers === null || order === null) return null;
   return { order, servers: servers.map(asEdited) };
 });
-const subjectKey = computed(() => JSON.stringify([subject.value, draft.value]));
+/** The seed of a new run is settled only after a while, and no answer depends on it. */
+const SEED_FIELDS = ['seed', 'earlierFirstSeed'];
+const subjectKey = computed(() =>
+  JSON.stringify([subject.value, draft.value], (name, value) => (SEED_FIELDS.includes(name) ? undefined : value)),
+);
 subjectKey.subscribe(forgetAnswer);
 
 export function forgetAnswer(): void {
