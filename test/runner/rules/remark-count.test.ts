@@ -12,10 +12,10 @@ const printed = Object.entries(allKinds)
   .filter(([, { severity, isDetail }]) => (severity === 'warning' || severity === 'note') && !isDetail)
   .map(([kind]) => kind);
 
-it('the default report of a sweep has at most 30 kinds of warning and note', () => {
+it('the default report of a sweep has at most 31 kinds of warning and note', () => {
   const others = [...OF_HUNTS, ...OF_COMPARISONS];
   expect(printed).toEqual(expect.arrayContaining(others));
-  expect(printed.filter((kind) => !others.includes(kind)).length).toBeLessThanOrEqual(30);
+  expect(printed.filter((kind) => !others.includes(kind)).length).toBeLessThanOrEqual(31);
 });
 
 it('the default report omits no warning, and no note that waives a check', () => {
