@@ -110,7 +110,7 @@ export default { ...base, name: 'mine', properties: [...base.properties, ${added
     run('--shard', '1/1', '--reporter', 'json=1.json');
     writeFileSync(join(directory, 'mine.mjs'), protocolWith('mine'));
     const { code, text } = command('merge', '1.json', '--reporter', 'json');
-    expect(code).toBe(0);
+    expect(code).toBe(3);
     expect(JSON.parse(text).scenarios[0].unchecked).toMatchObject([{ name: 'no-roles' }]);
   });
 });

@@ -203,9 +203,13 @@ const claims: Readonly<Record<string, Claim>> = {
       const elections = seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole });
       const starts = [...timesOf([...faults, ...stepDowns(seen)]), ...(faults.some(isDegrading) ? edges : [])];
       const ends = [...edges, ...timesOf([...elections, ...seen.rows('fault', { phase: 'end' })])];
-      return (
-        microseconds(time) === 0 || starts.some((fromUs) => ends.some((untilUs) => isDuration(time, untilUs - fromUs)))
-      );
+      // The idle time from an election to the next request does not count.
+      const idleTimes = elections.flatMap(({ timeUs }) => {
+        const next = seen.operations.find(({ fromUs }) => fromUs > timeUs);
+        return next === undefined ? [] : [next.fromUs - timeUs];
+      });
+      const lasts = (lengthUs: number) => [0, ...idleTimes].some((idleUs) => isDuration(time, lengthUs - idleUs));
+      return microseconds(time) === 0 || starts.some((fromUs) => ends.some((untilUs) => lasts(untilUs - fromUs)));
     },
   ],
   catchUp: [
