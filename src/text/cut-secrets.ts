@@ -27,6 +27,8 @@ const READINGS_AFTER_CUT: readonly Read[] = [asWritten, unescaped, ...ENDS_OF_ES
 
 export function withoutCutSecrets(text: string, masking: Masking): string {
   const masked = text.split(CUT).map((part, position, { length }) => {
+    // A row of dots is thousands of cuts, and reading the escapes of each part is slow.
+    if (part.length < masking.shortest) return part;
     const [followsCut, precedesCut] = [position > 0, position < length - 1];
     const inner = followsCut && precedesCut ? secretAround(part, masking) : null;
     if (inner !== null) return masking.show(inner, part);
