@@ -29,6 +29,19 @@ describe('Node and the simulator give the same result', () => {
     expect(output).toEqual(sizes.map((size) => format(Buffer.alloc(size, 'x\n'))));
   });
 
+  it.each(["'é'", "new Blob(['é']).stream()"])('or refuses a wrong Content-Length for the body %s', async (body) => {
+    for (const length of [1, 2, 3]) {
+      const { result } = await simulateBody(`
+        const { createServer } = await import('node:http');
+        const server = createServer((req, res) => req.resume().on('end', () => res.end())).listen(80);
+        const headers = { 'Content-Length': '${length}' };
+        await fetch('http://localhost', { method: 'POST', body: ${body}, duplex: 'half', headers });
+        server.close();`);
+      expect(result.violations).toEqual([]);
+      expect(JSON.stringify(result.inconclusive)).toMatch(length === 2 ? /^\[\]$/ : /Content-Length that differs/);
+    }
+  });
+
   it.each([...expected.keys()])('%s', (name) => {
     expect(actual.get(name)).toEqual(expected.get(name));
   });

@@ -105,13 +105,27 @@ export class Exchange {
 
   async #sendWhole(): Promise<void> {
     const { body } = this.#request;
-    this.#connection.send('HttpRequest', { ...this.#request, body: isWhole(body) ? body : await readAll(body) });
+    const content = isWhole(body) ? body : await readAll(body);
+    if (content !== null && this.#declaredLength !== null) this.#checkLength(toBytes(content).length);
+    this.#connection.send('HttpRequest', { ...this.#request, body: content });
+  }
+
+  get #declaredLength(): number | null {
+    const header = this.#request.$headers.find(([name]) => name === 'content-length');
+    return header === undefined ? null : Number.parseInt(header[1], 10);
+  }
+
+  /** Node rejects such a request or hangs, depending on the difference and on the chunks of the body. */
+  #checkLength(length: number): void {
+    if (length !== (this.#declaredLength ?? length))
+      unsupported('fetch with a Content-Length that differs from the number of bytes in the body');
   }
 
   async #sendBytes(): Promise<void> {
     const { method, body, $headers } = this.#request;
     const { host, pathname, search } = this.#url;
     const content = isWhole(body) ? Buffer.from(toBytes(body)) : Buffer.alloc(0);
+    if (isWhole(body) && body !== null) this.#checkLength(content.length);
     const fields = new Map(Object.entries({ host, connection: 'keep-alive', ...DEFAULT_HEADERS }));
     for (const [name, value] of $headers) if (name !== 'host') fields.set(name, value);
     const isChunked = !isWhole(body) && !fields.has('content-length');
@@ -123,12 +137,16 @@ export class Exchange {
     await this.#write(Buffer.from(lines.join('\r\n'), 'latin1'), content);
     if (isWhole(body)) return;
     const reader = body.getReader();
+    let length = 0;
     for (let step = await reader.read(); !step.done && !this.#isDone; step = await reader.read()) {
       const chunk = Buffer.from(step.value);
+      length += chunk.length;
+      if (length > (this.#declaredLength ?? length)) this.#checkLength(length);
       if (!isChunked) await this.#write(chunk);
       else if (chunk.length > 0) await this.#write(`${chunk.length.toString(16)}\r\n`, chunk, '\r\n');
     }
     if (isChunked) await this.#write('0\r\n\r\n');
+    else if (!this.#isDone) this.#checkLength(length);
   }
 
   async #write(...parts: (string | Buffer)[]): Promise<void> {
