@@ -1,6 +1,7 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
 import { type Anchored, AnchorIndex } from './anchors.js';
 import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.js';
+import { type Key, keysIn, ShortenedKeys } from './shortened-keys.js';
 import { ENTITY, spellingsOf } from './spellings.js';
 import { withoutNumbers } from './without-numbers.js';
 
@@ -61,12 +62,15 @@ interface Form extends Secret, Anchored {
 
 interface Matcher {
   readonly index: AnchorIndex<Form>;
+  readonly shortenedKeys: ShortenedKeys;
   /** Returns the forms that contain the characters beside a cut, the longest first. */
   formsWith(edge: string): readonly Form[];
 }
 
 const formsByValue = new Map<string, Form>();
+const keysByValue = new Map<string, Key>();
 const publicNames = new Set<string>();
+const publicTexts = new Set<string>();
 /** The matcher is built on first use after each change. */
 const cache: { matcher: Matcher | null; hasOwnWords: boolean } = { matcher: null, hasOwnWords: false };
 
@@ -74,6 +78,9 @@ export function addSecrets(secrets: readonly Secret[]): void {
   for (const secret of secrets.flatMap(withDecoded)) {
     const forms = formsOf(secret).filter(({ value }) => value === secret.value || isDistinctive(value));
     for (const form of forms) formsByValue.getOrInsert(form.value, form);
+    const keys = secret.isOwnText ? [] : keysIn(secret.value);
+    for (const value of keys.flatMap((key) => [key, withoutNumbers(key)]).filter(isDistinctive))
+      keysByValue.getOrInsert(value, { name: secret.name, value });
   }
   cache.matcher = null;
   cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
@@ -168,6 +175,12 @@ export function addPublicNames(added: readonly string[]): void {
   cache.matcher = null;
 }
 
+/** Declares texts that a stored file needs. A whole secret within one is masked, but a piece of a key is not. */
+export function addPublicTexts(added: readonly string[]): void {
+  for (const text of added) publicTexts.add(text);
+  cache.matcher = null;
+}
+
 /** Replaces each secret with `${NAME}`, and omits the values of authorization and cookie headers. */
 export function withoutSecrets(text: string, kind: TextKind = 'plain'): string {
   const masked = withNames(text.replace(BYTES, maskedBytes), kind, (placeholder) => placeholder);
@@ -221,10 +234,16 @@ function maskedBytes(whole: string, key: string, literal: string): string {
 
 /** Masks the secrets and the authorization and cookie headers in a text with one character per byte. Keeps its length. */
 export function withoutSecretsInBytes(bytes: string): string {
-  return withNames(bytes, 'program', fitted).replace(
-    HEADER,
-    (_, start: string, value: string) => start + '*'.repeat(value.length),
-  );
+  return withoutHeaders(withNames(bytes, 'program', fitted));
+}
+
+/** Does the same, but leaves the pieces of keys that no ellipsis marks. */
+export function withoutWholeSecretsInBytes(bytes: string): string {
+  return withoutHeaders(withNamesOfWhole(bytes, 'program', fitted));
+}
+
+function withoutHeaders(bytes: string): string {
+  return bytes.replace(HEADER, (_, start: string, value: string) => start + '*'.repeat(value.length));
 }
 
 /** Masks every secret in a program's text, before that text is mixed with splitbrain's. */
@@ -236,6 +255,13 @@ export function withoutSecretsOfProgram(text: string): string {
 type Show = (placeholder: string, found: string) => string;
 
 function withNames(text: string, place: TextKind, show: Show): string {
+  const masked = withNamesOfWhole(text, place, show);
+  if (keysByValue.size === 0) return masked;
+  cache.matcher ??= createMatcher();
+  return cache.matcher.shortenedKeys.masked(masked, (name, found) => show(placeholderOf(name), found));
+}
+
+function withNamesOfWhole(text: string, place: TextKind, show: Show): string {
   if (formsByValue.size === 0) return text;
   cache.matcher ??= createMatcher();
   const masked = cache.matcher.index
@@ -293,15 +319,15 @@ export function isSameIfUnmasked(one: string, other: string): boolean {
 
 function createMatcher(): Matcher {
   const known = [...publicNames];
-  const forms = [...formsByValue.values()]
-    .filter(({ value }) => !known.some((name) => isPartOfName(value, name)))
-    .sort(longestFirst);
+  const isMasked = ({ value }: Key) => !known.some((name) => isPartOfName(value, name));
+  const forms = [...formsByValue.values()].filter(isMasked).sort(longestFirst);
+  const shortenedKeys = new ShortenedKeys([...keysByValue.values()].filter(isMasked), [...known, ...publicTexts]);
   const byEdge = new Map<string, readonly Form[]>();
   const formsWith = (edge: string) =>
     edge.length < SHORTEST_PART
       ? []
       : byEdge.getOrInsertComputed(edge, () => forms.filter(({ value }) => value.includes(edge)));
-  return { index: new AnchorIndex(forms), formsWith };
+  return { index: new AnchorIndex(forms), shortenedKeys, formsWith };
 }
 
 /** One secret may contain another. */

@@ -258,6 +258,26 @@ describe('a secret', () => {
     },
   );
 
+  it('is masked in part if a program has shortened it, but its prefix and its host are not', () => {
+    const key = 'sk_test_n1ahuUA9CRvpuUnwj_BE5oTNOb7slr_U1PrMIHdi-gqeDocSeYuOeQZD';
+    const host = 'db.eu-west-1.example.com';
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `API_KEY=${key}\nDB=postgres://a:FAKEpw@${host}`), []);
+    for (const piece of [key.slice(0, 40), key.slice(0, -1), key.slice(8), key.slice(10, 26)]) {
+      expect(withoutSecrets(`(${piece}) (${piece})`)).toBe('(${API_KEY}) (${API_KEY})');
+    }
+    expect(withoutSecrets(causeOfException(key.slice(0, 40)))).toBe('${API_KEY}');
+    expect(JSON.parse(withoutSecrets(JSON.stringify(`\n${key.slice(9)}`), 'structured'))).toBe('\n${API_KEY}');
+    const others = 'sk_test_ db.eu-west-1.example.com eu-west-1.example.com';
+    expect(withoutSecrets(others)).toBe(others);
+  });
+
+  it('includes no piece that is an alphabet, or that the scenario spells out', () => {
+    const id = '550e8400-e29b-41d4-a716-44665544000';
+    const dotenv = `TENANT=${id}0\nSIGNING_KEY=${'0123456789abcdef'.repeat(2)}`;
+    hideSecretsOf(sourceWith(`protocol: { main: ./a.js, options: { other: ${id}1 } }`, dotenv), []);
+    expect(withoutSecrets(`${id}0 ${id}1 0123456789abcdef`)).toBe(`\${TENANT} ${id}1 0123456789abcdef`);
+  });
+
   it('is masked in part if a report has shortened it', () => {
     addSecrets([{ name: 'KEY', value: 'abcdefgh-ijklmnop-qrstuvwx' }]);
     expect(withoutSecrets('sent abcdefgh-ij…op-qrstuvwx and abc…')).toBe('sent ${KEY}…${KEY} and abc…');

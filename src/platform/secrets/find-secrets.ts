@@ -4,7 +4,14 @@ import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 import type { Override } from '../../scenario/load.js';
 import { textsOf } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
-import { addPublicNames, addSecrets, isDistinctive, isPartOfName, type Secret } from '../../text/secrets.js';
+import {
+  addPublicNames,
+  addPublicTexts,
+  addSecrets,
+  isDistinctive,
+  isPartOfName,
+  type Secret,
+} from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
 import { canBeSecret, isSensitiveName } from './kinds.js';
 import { ownTextsAmong } from './own-text.js';
@@ -36,6 +43,7 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   if (!layers.some(({ path, value }) => MAY_HAVE_SECRETS.test(`${path} ${value}`))) return;
   const strings = stringsIn(layers);
   addPublicNames(namesOf(source, strings));
+  addPublicTexts(strings.filter(({ path }) => variableAt(path) === undefined).map(({ value }) => value));
   const secrets = secretsOf(source, overrides);
   hide(secrets);
   hide(layers.flatMap((layer) => spellingsIn(layer, secrets)));

@@ -1,6 +1,11 @@
 // TCP cuts a byte stream into segments, and may cut a secret in two. No search of one row would find it, so each stream
 // is masked as a whole. The receiver may also have logged or stored each piece, so the pieces are masked in every row.
-import { SHORTEST_PART, withoutSecretsInBytes, withoutSecretsOfProgram } from '../../text/secrets.js';
+import {
+  SHORTEST_PART,
+  withoutSecretsInBytes,
+  withoutSecretsOfProgram,
+  withoutWholeSecretsInBytes,
+} from '../../text/secrets.js';
 import type { TraceRow } from '../run-result.js';
 import { withMaskedData } from './program-text.js';
 
@@ -28,7 +33,7 @@ export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRo
   const maskedBytes = new Map<TraceRow, string>();
   const pieces: string[] = [];
   for (const [part, masked] of streamsIn(rows).flatMap(maskedParts)) {
-    const alone = withoutSecretsInBytes(part.bytes);
+    const alone = withoutWholeSecretsInBytes(part.bytes);
     if (masked === alone) continue;
     for (const row of part.rows) maskedBytes.set(row, masked);
     pieces.push(...differingRuns(alone, masked));
