@@ -280,6 +280,16 @@ describe.skipIf(missing !== null)('the editor of the playground', () => {
     expect(await editorText(page)).toBe(paxos('first'));
   });
 
+  it('keeps an older draft whose text an edit passes through', async () => {
+    const { page } = await playground();
+    await write(page, `${paxos('passed')}# 5`);
+    await page.getByLabel('Example scenarios').selectOption('raft/split-brain');
+    await page.getByRole('heading', { name: 'raft-split-brain' }).waitFor();
+    await write(page, `${paxos('passed')}# `);
+    await page.keyboard.type('512');
+    await expect.poll(() => page.locator('option', { hasText: 'draft' }).count()).toBe(2);
+  });
+
   it("plays the loader's first seed, and keeps the user's seed until the first one changes", async () => {
     const { page, ready } = await playground();
     const seedAfter = async (name: string, run: string) => {

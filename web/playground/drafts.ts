@@ -19,11 +19,16 @@ export function drafts(): readonly Draft[] {
     .sort((a, b) => (b.savedMs ?? 0) - (a.savedMs ?? 0));
 }
 
+/** The text of an older draft that the latest edit happened to reach. The user is not editing that draft. */
+let passedText: string | null = null;
+
 /** Stores an edited text. It replaces the draft from which it was made, unless little of that draft is left. */
 export function saveDraft(text: string, before: string, origin: string | undefined): void {
   if (text.trim() === '') return;
+  const replacesBefore = before !== passedText && continues(text, before);
+  passedText = drafts().some((draft) => draft.text === text) ? text : null;
   save(keyOf(PREFIX, text), { text, origin, savedMs: Date.now() });
-  if (continues(text, before)) deleteDraft(before);
+  if (replacesBefore) deleteDraft(before);
 }
 
 export function deleteDraft(text: string): void {
