@@ -64,7 +64,11 @@ const shared = {
       calls.close(fd!);
     };
     this.fd = null;
-    if (fd === null) done(error);
+    // A `FileHandle` shares the descriptor, which only one of them may close.
+    const handle = typeof this._options.fd === 'object' ? this._options.fd : null;
+    const isClosed = fd === null || handle?.fd === -1;
+    if (handle) handle.fd = -1;
+    if (isClosed) done(error);
     else withCallback(close)((another: Error | null) => done(error ?? another));
   },
 };
