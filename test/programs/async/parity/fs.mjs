@@ -189,6 +189,22 @@ const cases = {
     stream.write('a');
     return [await eventsOf(stream.end('b'), 'open ready finish'), stream.bytesWritten];
   },
+  'a disposable directory is removed with its files': async (at) => {
+    using first = fs.mkdtempDisposableSync(at('a-'));
+    await using second = await promises.mkdtempDisposable(at('b-'));
+    for (const { path } of [first, second]) fs.writeFileSync(join(path, 'f'), 'a');
+    return fs.readdirSync(at('.')).length;
+  },
+  'a disposable directory can be removed twice': async (at) => {
+    using first = fs.mkdtempDisposableSync(at('a-'));
+    await using second = await promises.mkdtempDisposable(at('b-'));
+    return [first.remove(), await second.remove(), fs.existsSync(first.path), fs.existsSync(second.path)];
+  },
+  'readLines of a FileHandle': async (at) => {
+    fs.writeFileSync(at('f'), 'a\r\n\né');
+    await using handle = await promises.open(at('f'));
+    return await Array.fromAsync(handle.readLines());
+  },
   'piped files': (at) => once(fs.createReadStream(at('f')).pipe(fs.createWriteStream(at('x'))), 'close'),
 };
 

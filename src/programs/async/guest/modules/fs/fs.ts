@@ -6,10 +6,11 @@ import { Dir } from './dir.js';
 import { promised, synchronous, withCallback } from './forms.js';
 import { exists } from './metadata.js';
 import { Dirent, Stats } from './stats.js';
-import { bytesOf, type Options, optionsOf, type Path } from './system-call.js';
+import { absolutePath, bytesOf, type Options, optionsOf, type Path } from './system-call.js';
 
 const PROMISIFY = Symbol.for('nodejs.util.promisify.custom');
 const READ_BYTES = 16_384;
+const WHOLE_TREE = { recursive: true, force: true };
 
 type Members = Record<string, (...args: unknown[]) => unknown>;
 
@@ -57,6 +58,10 @@ class FileHandle extends EventEmitter {
 
   createReadStream(options?: object): unknown {
     return fs.createReadStream!(undefined, { ...options, fd: this });
+  }
+
+  readLines(options?: object): unknown {
+    return require('node:readline').createInterface({ input: this.createReadStream(options) });
   }
 
   createWriteStream(options?: object): unknown {
@@ -121,7 +126,7 @@ for (const [name, operation] of Object.entries(ON_HANDLES)) {
     return promised(operation)(this.fd, ...args);
   };
 }
-system.complete(handleMethods, 'FileHandle', { names: 'readLines readableWebStream readv' }, 'node:fs');
+system.complete(handleMethods, 'FileHandle', { names: 'readableWebStream readv' }, 'node:fs');
 
 fs.close = (fd, done = () => {}) => withCallback(checkingDescriptor(calls.close))(fd, done);
 for (const name of ['realpath', 'realpathSync']) Object.assign(fs[name]!, { native: fs[name] });
@@ -136,6 +141,19 @@ for (const name of ['writeFile', 'appendFile'] as const) {
     return promised(calls[name])(file, Buffer.concat(chunks), options);
   };
 }
+// The path is resolved at once, because the working directory may change before the removal.
+fs.mkdtempDisposableSync = (...args) => {
+  const path = synchronous(calls.mkdtemp)(...args);
+  const absolute = absolutePath(path);
+  const remove = () => void synchronous(calls.rm)(absolute, WHOLE_TREE);
+  return { path, remove, [Symbol.dispose]: remove };
+};
+promises.mkdtempDisposable = async (...args) => {
+  const path = await promised(calls.mkdtemp)(...args);
+  const absolute = absolutePath(path);
+  const remove = async () => void (await promised(calls.rm)(absolute, WHOLE_TREE));
+  return { path, remove, [Symbol.asyncDispose]: remove };
+};
 onDemand(promises, 'constants', () => fs.constants);
 for (const name of ['ReadStream', 'WriteStream'] as const) onDemand(fs, name, () => streams()[name]);
 
