@@ -50,7 +50,7 @@ const requireBuiltins = {
  */
 const together = {
   scenario: [
-    ...['version', 'scenario/load', 'scenario/registry-with', 'scenario/text/frame'],
+    ...['version', 'scenario/load', 'protocols/registry-with', 'scenario/text/frame'],
     ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'verdicts/verdicts'],
     // Both the migrations and the simulator need this module.
     'scenario/loses-messages',

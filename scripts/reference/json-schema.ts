@@ -1,6 +1,6 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import type { Preset } from '../../src/protocols/kit/presets/preset.js';
 import { presets } from '../../src/protocols/presets/index.js';
-import type { Preset } from '../../src/protocols/presets/preset.js';
 import { DRILL_KINDS } from '../../src/scenario/drills/kinds.js';
 import { ALL_DRILLS } from '../../src/scenario/drills/variants.js';
 import { DURATION } from '../../src/scenario/fields/quantity.js';

@@ -2,9 +2,9 @@ import { groupShapes } from '../faults/groups.js';
 import { partition } from '../faults/verbs/cuts.js';
 import { RANDOM_FAULT } from '../options/synonyms.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import { registryWith } from '../protocols/registry-with.js';
 import { loadScenarios } from '../scenario/load.js';
 import { faultRecipes, type Recipe, settingRecipes } from '../scenario/recipes.js';
-import { registryWith } from '../scenario/registry-with.js';
 import {
   NEMESIS_FIELDS,
   TIMING_FIELDS,

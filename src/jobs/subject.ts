@@ -1,8 +1,8 @@
+import { registryWith } from '../protocols/registry-with.js';
 import type { Override } from '../scenario/load.js';
 import type { ProbedPeriods } from '../scenario/periods/run-length.js';
 import { loaderOf } from '../scenario/plugin-loader.js';
 import type { Registry } from '../scenario/registry.js';
-import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Document, documentOf } from '../scenario/text/document.js';
 import type { ScenarioText } from '../scenario/text/scenario-text.js';

@@ -1,7 +1,5 @@
-import { SuspicionPainter } from '../protocols/detection/shared/picture.js';
 import { startsFault } from '../protocols/kit/narration/interrupted.js';
-import type { MessageLabel, PictureDefinition, PicturedMessage } from '../protocols/kit/picture.js';
-import { protocols } from '../protocols/registry.js';
+import type { ChosenPicture, MessageLabel, PicturedMessage } from '../protocols/kit/picture.js';
 import { NodeNames } from '../runner/recording/node-names.js';
 import type { TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -28,17 +26,15 @@ export class ClusterFollower {
   private hasTable = false;
 
   /** With `recordsHiddenLog`, a log is recorded even if the stage shows a table in its place. */
-  constructor(simulation: Simulation, scenario: Scenario, { recordsHiddenLog = false } = {}) {
-    const { replicatedLog, nodeFields, isDetector } = scenario.protocol;
-    const picture: PictureDefinition =
-      scenario.protocol.picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
+  constructor(
+    simulation: Simulation,
+    scenario: Scenario,
+    { definition: picture, isBundled }: ChosenPicture,
+    { recordsHiddenLog = false } = {},
+  ) {
+    const { replicatedLog, nodeFields } = scenario.protocol;
     const options = { model: scenario.clients.workload?.model ?? null, ...scenario.options };
     const context = { servers: simulation.servers.map((id) => simulation.nameOf(id)), options };
-    // The results of a bundled picture need no validation, because the compiler has checked their types. This holds
-    // only if the picture is used with its bundled node class.
-    const isBundled = protocols.some(
-      (protocol) => protocol.picture === picture && protocol.node === scenario.protocol.node,
-    );
     const omitsLog = picture.log === null || (picture.log?.isInTable && !recordsHiddenLog);
     const logName = omitsLog ? null : (picture.log?.name ?? replicatedLog);
     const anyName = picture.log?.anyName === true;

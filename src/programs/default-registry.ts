@@ -1,7 +1,7 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols } from '../protocols/registry.js';
+import { registryWith } from '../protocols/registry-with.js';
 import type { Programs, Registry } from '../scenario/registry.js';
-import { registryWith } from '../scenario/registry-with.js';
 import { startsNone } from './external/child.js';
 import { programs } from './external/index.js';
 import { withPlugins } from './plugins/index.js';

@@ -3,9 +3,9 @@
 import type { Capabilities } from '../plugin/capabilities.js';
 import { capabilitiesOf, hasPlugin, withPlugin } from '../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import type { Programs } from './registry.js';
-import type { Scenario } from './scenario.js';
-import type { ProtocolChoice, Reading, ServerPlan, Topology } from './sections/topology.js';
+import type { Programs, Registry } from './registry.js';
+import type { Scenario, ServerPlan } from './scenario.js';
+import type { ProtocolChoice, Reading, Topology } from './sections/topology.js';
 import type { Problems } from './text/problem.js';
 import type { MapTree, Tree } from './text/tree.js';
 
@@ -57,6 +57,11 @@ export interface Expanded {
 /** Returns the plugin of a protocol's nodes, with the methods that read a scenario. Node classes have none of these methods. */
 export function loaderOf(protocol: ProtocolDefinition): PluginLoader {
   return capabilitiesOf(protocol);
+}
+
+/** Returns the plugins of a registry, with the methods that read a scenario. */
+export function loadersIn(registry: Registry): readonly PluginLoader[] {
+  return registry.plugins ?? [];
 }
 
 /** Gives a definition the plugin that it asks for. Returns the same object if it has a plugin already, or asks for none. */

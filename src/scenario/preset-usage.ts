@@ -1,8 +1,8 @@
 // Describes a scenario in the terms in which a preset declares its caveats.
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../faults/fault.js';
 import { faultOf } from '../faults/traits.js';
+import type { PresetUsage, UsedFault } from '../protocols/kit/presets/caveats.js';
 import { majorityOf } from '../protocols/kit/quorum.js';
-import type { PresetUsage, UsedFault } from '../protocols/presets/caveats.js';
 import type { Scenario } from './scenario.js';
 import { optionsFor } from './server-plans.js';
 

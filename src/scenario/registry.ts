@@ -1,8 +1,10 @@
 import type { FaultDefinition } from '../faults/definition.js';
 import type { Metric } from '../metrics/metric.js';
+import type { Capabilities } from '../plugin/capabilities.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { OutageCauses } from '../protocols/kit/outage-causes.js';
+import type { Preset } from '../protocols/kit/presets/preset.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
-import type { PluginLoader } from './plugin-loader.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {
@@ -34,7 +36,11 @@ export interface Registry {
    */
   readonly programs?: Programs | undefined;
   /** @internal The plugins of real programs. Without them, only scenarios of node classes can be loaded. */
-  readonly plugins?: readonly PluginLoader[];
+  readonly plugins?: readonly Capabilities[];
+  /** @internal The configurations of protocols that stand for real products. */
+  readonly presets?: readonly Preset[];
+  /** @internal What can block each family of protocols. */
+  readonly outageCauses?: readonly OutageCauses[];
 }
 
 /** The information needed to validate a scenario that runs external programs. The plugin of servers adds a field. */
@@ -49,6 +55,11 @@ export interface Programs {
 export function findProtocol(registry: Registry, name: string): ProtocolDefinition | null {
   if (isProtocolFile(name)) return registry.custom ?? null;
   return registry.protocols.find((protocol) => protocol.name === name) ?? null;
+}
+
+/** @internal */
+export function findPreset(registry: Registry, name: string | null | undefined): Preset | null {
+  return registry.presets?.find((preset) => preset.name === name) ?? null;
 }
 
 export function findWorkload(registry: Registry, name: string): WorkloadDefinition | null {

@@ -5,8 +5,8 @@ import type { Lie } from '../sim/byzantine.js';
 import { IDLE } from '../sim/membership.js';
 import type { Capacity } from '../sim/process/work.js';
 import type { NodePlan } from '../sim/simulation-plan.js';
-import type { Scenario } from './scenario.js';
-import { rolesPlayed, type ServerPlan } from './sections/topology.js';
+import type { Scenario, ServerPlan } from './scenario.js';
+import { rolesPlayed } from './sections/topology.js';
 import { classOf } from './server-classes.js';
 import { startRoleOf } from './start-role.js';
 

@@ -8,17 +8,9 @@ import { asDuration, asRange } from '../text/written-durations.js';
 import { type Cluster, Distances } from './distances.js';
 import { defaultOf } from './fields/leaf.js';
 import { optionsInUse } from './options-in-use.js';
-import type { Scenario } from './scenario.js';
+import type { Scenario, TimeScale } from './scenario.js';
 import { asksForDefault } from './sections/default-option.js';
 import { type MapTree, valueAt } from './text/tree.js';
-
-export interface TimeScale {
-  readonly factor: number;
-  /** The time from which the factor follows, or null if `run.timeScale` gives it. */
-  readonly roundTripUs: Microseconds | null;
-  /** The defaults that the factor has changed, as a scenario would write them. */
-  readonly defaults: Readonly<Record<string, string>>;
-}
 
 /** What a timeout waits for, as the means of the scenario's settings. */
 export interface Wait {

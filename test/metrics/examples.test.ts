@@ -4,13 +4,13 @@ import { compareScenarios } from '../../src/features/compare/compare.js';
 import { compareMetric } from '../../src/features/compare/compare-metric.js';
 import { defineMetrics } from '../../src/metrics/metric.js';
 import { scenariosIn } from '../../src/platform/formats/read-report.js';
+import { registryWith } from '../../src/protocols/registry-with.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import type { ScenarioResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/load.js';
-import { registryWith } from '../../src/scenario/registry-with.js';
 import { swept } from '../relations/systems.js';
 
 const warningsOf = ({ diagnostics }: ScenarioResult) =>

@@ -1,10 +1,10 @@
 // The path from a scenario file to its report, through the simulator alone. A test bundles this file without src/programs.
 import { protocols } from '../../src/protocols/registry.js';
+import { registryWith } from '../../src/protocols/registry-with.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../src/scenario/load.js';
-import { registryWith } from '../../src/scenario/registry-with.js';
 
 /** Runs one seed of the first scenario in a file. */
 export function hashAndReport(file: string, text: string, seed: number): { hash: string; report: string } {

@@ -6,8 +6,8 @@ import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { SeedBudget } from '../../src/features/hunt/node/seed-budget.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { registryWith } from '../../src/protocols/registry-with.js';
 import { withoutPause } from '../../src/runner/turns.js';
-import { registryWith } from '../../src/scenario/registry-with.js';
 import { seedOfTurn } from './hunt-turns.js';
 
 type Beat = { readonly type: 'Beat' };

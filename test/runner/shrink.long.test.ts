@@ -3,10 +3,10 @@ import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../
 import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { registryWith } from '../../src/protocols/registry-with.js';
 import type { Failing } from '../../src/report/results/shrinking.js';
 import { runSeed } from '../../src/runner/run.js';
 import { documentOf, loadScenarios } from '../../src/scenario/index.js';
-import { registryWith } from '../../src/scenario/registry-with.js';
 
 it('rounds the time of a fault, but never up to settle, where the fault would end immediately', () => {
   const document = { run: { for: '100ms' }, faults: [{ at: '65300us', crash: 'n1' }] };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { swim } from '../../src/protocols/detection/swim/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
+import { registryWith } from '../../src/protocols/registry-with.js';
 import { loadScenarios } from '../../src/scenario/load.js';
-import { registryWith } from '../../src/scenario/registry-with.js';
 
 const monitor = { about: 'Nothing is due.', create: () => ({ begin() {}, end: () => ({ kind: 'met', tookUs: 0 }) }) };
 const mine = defineProtocol({

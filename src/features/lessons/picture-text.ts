@@ -1,6 +1,7 @@
 import { ClusterFollower } from '../../picture/cluster-follower.js';
 import { type Actor, latestFields, valueAt } from '../../picture/tracks.js';
 import type { ClusterPicture } from '../../protocols/kit/picture.js';
+import { pictureOf } from '../../protocols/pictures.js';
 import { valueInWords } from '../../report/counterexample/states.js';
 import type { TraceRow } from '../../runner/result.js';
 import { SteppedRun } from '../../runner/stepped-run.js';
@@ -25,7 +26,9 @@ export interface PictureText {
 /** Records a lesson's run as the player does, and returns a function that describes its picture at any time. */
 export function picturesOf(scenario: Scenario): (timeUs: number) => PictureText {
   const run = new SteppedRun(scenario, seedOf(scenario), { record: true });
-  const follower = new ClusterFollower(run.simulation, scenario, { recordsHiddenLog: true });
+  const follower = new ClusterFollower(run.simulation, scenario, pictureOf(scenario.protocol), {
+    recordsHiddenLog: true,
+  });
   run.start();
   do followEvent(follower, run);
   while (run.advance());

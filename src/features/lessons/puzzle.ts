@@ -1,5 +1,6 @@
 import { ClusterFollower } from '../../picture/cluster-follower.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { pictureOf } from '../../protocols/pictures.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CommandError } from '../../scenario/text/step-syntax.js';
@@ -29,7 +30,7 @@ export function scenarioOfPuzzle(puzzle: Puzzle, text: string, custom?: Protocol
 export function attemptOf(scenario: Scenario, { goal, setup }: Puzzle, commands: readonly string[]): Attempt {
   const session = new HandsOnSession(scenario, { seed: seedOf(scenario), strict: false, events: 0, atUs: 0 });
   const { player } = session;
-  const follower = new ClusterFollower(player.run.simulation, scenario);
+  const follower = new ClusterFollower(player.run.simulation, scenario, pictureOf(scenario.protocol));
   player.onEvent = () => followEvent(follower, player.run);
   player.start();
   followEvent(follower, player.run);

@@ -1,6 +1,7 @@
 // Up to 2.0.0, a protocol had the same default times on every network, and all clients had one default timeout.
+
+import { registryWith } from '../../protocols/registry-with.js';
 import { loadScenarios } from '../../scenario/load.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { documentOf } from '../../scenario/text/document.js';
 import { asDuration } from '../../text/written-durations.js';

@@ -1,7 +1,8 @@
 // Up to 2.0.0, a missed default limit failed a seed. Now only a written one does, so a stored failure gets its limit written.
+
+import { registryWith } from '../../protocols/registry-with.js';
 import { loadScenarios } from '../../scenario/load.js';
 import { losesAtRandom } from '../../scenario/loses-messages.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import { afterText, entryValueOf, hasDefaultLimit } from '../../scenario/sections/eventually.js';
 import { type Document, documentOf } from '../../scenario/text/document.js';
 import { isBefore, isStored } from '../stored.js';

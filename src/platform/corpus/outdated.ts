@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
 import type { UsageError } from '../../options/usage-error.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
+import { registryWith } from '../../protocols/registry-with.js';
 import { quoted } from '../../report/reproduce.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf, IN_REASON } from '../../runner/verdict/facts.js';
 import { loadScenarios } from '../../scenario/index.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import { Node } from '../../sim/node.js';
 import { inBothForms, invocation } from '../../text/commands.js';
 import { InvalidScenarioError } from '../load/select.js';

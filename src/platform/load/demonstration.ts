@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../environment/package-root.js';
 import { readText } from '../../environment/text-file.js';
+import { registryWith } from '../../protocols/registry-with.js';
 import type { Order } from '../../report/page/opening.js';
 import { runSeed } from '../../runner/run.js';
 import { loadScenarios } from '../../scenario/load.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutComments } from '../secrets/omissions.js';
 

@@ -12,10 +12,10 @@ import {
 } from '../../programs/scenario/named-programs.js';
 import type { Servers } from '../../programs/servers/node/servers.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { registryWith } from '../../protocols/registry-with.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
 import { customProtocolPath, loadScenarios, type Override } from '../../scenario/load.js';
 import type { CustomFile } from '../../scenario/registry.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';

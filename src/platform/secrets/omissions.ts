@@ -1,7 +1,7 @@
 // The parts of a scenario that no run reads, and that a stored copy therefore omits.
 import { Parser } from 'yaml';
+import { kindOfKey, type Preset, unmodelledAt } from '../../protocols/kit/presets/preset.js';
 import { findPreset } from '../../protocols/presets/index.js';
-import { kindOfKey, type Preset, unmodelledAt } from '../../protocols/presets/preset.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isNothing } from '../../scenario/text/tree.js';
 import { type Layer, withValues } from './written-values.js';

@@ -1,6 +1,7 @@
 /** Reads the fields that refer to the roles of programs: `after`, `run.tests` and `clients.from`. */
 
-import type { ProtocolChoice, ServerPlan } from '../../scenario/sections/topology.js';
+import type { ServerPlan } from '../../scenario/scenario.js';
+import type { ProtocolChoice } from '../../scenario/sections/topology.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { unknownName } from '../../scenario/text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';

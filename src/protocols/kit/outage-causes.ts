@@ -56,6 +56,13 @@ export type OutageCause = (cluster: BlockedCluster) => string | null;
  * can have, and reports the first sentence.
  */
 export interface OutageCauses {
+  /**
+   * Whether a cluster belongs to the family. The fields that a definition already declares decide this, so a user's
+   * protocol gets the same sentences as the built-in one that it extends or resembles.
+   */
+  appliesTo(cluster: BlockedCluster): boolean;
+  /** The sentences whose cause remains however long the run continues. */
+  readonly permanent?: readonly string[];
   /** Too few of the nodes that the protocol needs can work. A new leader would not help. */
   readonly missingNodes?: OutageCause;
   /** How long a successor must wait for the lease of a lost leader. */

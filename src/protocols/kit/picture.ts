@@ -202,3 +202,10 @@ export interface ClusterPicture {
     readonly rows: readonly (readonly (string | PictureText)[])[];
   };
 }
+
+/** @internal The picture with which a run is drawn. */
+export interface ChosenPicture {
+  readonly definition: PictureDefinition;
+  /** True for a bundled picture with its bundled node class. The compiler has checked its results, so they need no validation. */
+  readonly isBundled: boolean;
+}

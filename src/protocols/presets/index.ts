@@ -1,7 +1,7 @@
+import type { Preset } from '../kit/presets/preset.js';
 import { consul } from './consul.js';
 import { etcd } from './etcd.js';
 import { patroni } from './patroni.js';
-import type { Preset } from './preset.js';
 import { zookeeper } from './zookeeper.js';
 
 export const presets: readonly Preset[] = [etcd, zookeeper, consul, patroni];

@@ -1,6 +1,7 @@
 // Says in one sentence what kept a cluster from working at a given time, where the timeline shows it. This file
-// has the causes that any protocol can have, and `protocols/outage-causes.ts` adds those of its family.
+// has the causes that any protocol can have, and the registry adds those of its family.
 
+import { TERMINATION } from '../../checkers/atomic-commit.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import { isTransfer } from '../../faults/traits.js';
 import { pause } from '../../faults/verbs/pause.js';
@@ -11,9 +12,7 @@ import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js'
 import { areLinked, hasQuorum, hears } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
 import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
-import { blockingTermination } from '../../protocols/commit/shared/properties/termination.js';
 import type { BlockedCluster, OutageCauses } from '../../protocols/kit/outage-causes.js';
-import { outageCausesOf } from '../../protocols/outage-causes.js';
 import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
 import { optionsFor } from '../../scenario/server-plans.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -77,7 +76,7 @@ function momentsOf(run: ObservedRun, { metrics }: SealedResult) {
 
 function causeOf(moment: Moment, blamed: string[]): string | null {
   const cluster = clusterAt(moment, blamed);
-  const families = outageCausesOf(cluster);
+  const families = (moment.scenario.outageCauses ?? []).filter((family) => family.appliesTo(cluster));
   const own = (stage: 'missingNodes' | 'awaitedNode' | 'stuckState') =>
     families.map((family) => family[stage]?.(cluster)).find((sentence) => sentence != null);
   return (
@@ -253,7 +252,7 @@ function clientTimeout(moment: Moment): string | null {
 function slowRoundTrips(moment: Moment): string | null {
   const { scenario, state, stall } = moment;
   // A stopped node or a cut link is the likelier cause. A short timeout aborts transactions, but leaves none in doubt.
-  if (state.stopped.size > 0 || state.unheard.size > 0 || stall?.property === blockingTermination.name) return null;
+  if (state.stopped.size > 0 || state.unheard.size > 0 || stall?.property === TERMINATION) return null;
   const { ofServersUs, ofClientUs, extraUs } = roundTripsIn(moment, state);
   const roundTripOf = (name: string) => (name === 'clients.timeout' ? ofClientUs : ofServersUs + extraUs);
   const timeouts = [

@@ -1,4 +1,4 @@
-import type { Begun, Decided } from '../../protocols/commit/shared/observations.js';
+import type { Begun, Decided } from '../../checkers/atomic-commit.js';
 import type { NodeId } from '../../sim/message.js';
 import { SEQUENCES } from '../../workloads/history.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';

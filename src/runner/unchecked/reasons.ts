@@ -1,6 +1,5 @@
 // Says why a scenario lacks a usual check. It gives no remedy, because a run without the check cannot show that one works.
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Omission, UsualCheck } from '../../scenario/usual-checks.js';
+import type { Omission, Scenario, UsualCheck } from '../../scenario/scenario.js';
 import type { UncheckedProperty } from '../../verdicts/unchecked.js';
 
 export type Why = Pick<UncheckedProperty, 'cause' | 'reason' | 'hasOwnNote'>;

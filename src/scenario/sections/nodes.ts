@@ -1,11 +1,12 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { PRESET_NODES } from '../../protocols/presets/preset.js';
+import { PRESET_NODES } from '../../protocols/kit/presets/preset.js';
 import { readLeaf } from '../fields/leaf.js';
+import type { ServerPlan } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import { listed, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
-import type { ProtocolChoice, ServerPlan } from './topology.js';
+import type { ProtocolChoice } from './topology.js';
 
 /** The maximum cluster size. Larger clusters would take too long to simulate. */
 const MOST_NODES = 1000;

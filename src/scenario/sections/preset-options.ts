@@ -1,6 +1,6 @@
 import { withAliasedValues } from '../../options/aliases.js';
 import type { Fields, ValuesOf } from '../../options/fields.js';
-import type { Preset } from '../../protocols/presets/preset.js';
+import type { Preset } from '../../protocols/kit/presets/preset.js';
 import { defaultOf, readLeaf, written } from '../fields/leaf.js';
 import { Problems } from '../text/problem.js';
 import type { MapTree, Span } from '../text/tree.js';

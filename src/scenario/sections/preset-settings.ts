@@ -1,5 +1,5 @@
 import type { Field, Fields, ValuesOf } from '../../options/fields.js';
-import { type Preset, settingAt } from '../../protocols/presets/preset.js';
+import { type Preset, settingAt } from '../../protocols/kit/presets/preset.js';
 import type { Problems } from '../text/problem.js';
 import { readSection } from '../text/section.js';
 import { isNothing, type MapTree, type Tree } from '../text/tree.js';

@@ -1,11 +1,11 @@
 import type { Distribution } from '../../sim/random/distribution.js';
 import { DISTRIBUTION_MAPS } from '../fields/distribution-map.js';
 import { readLeaf } from '../fields/leaf.js';
-import type { LinkRule } from '../scenario.js';
+import type { LinkRule, Regions } from '../scenario.js';
 import { asMap, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
 import { SELECTOR_NAMES } from './faults/target.js';
-import type { Reading, Regions } from './topology.js';
+import type { Reading } from './topology.js';
 
 /** The nodes and clients that can be assigned to a region. */
 export interface RegionCandidates {

@@ -3,7 +3,7 @@ import type { Microseconds } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
-import type { Scenario } from '../scenario.js';
+import type { Regions, Scenario, ServerPlan } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import type { MapTree, Span } from '../text/tree.js';
 
@@ -51,20 +51,6 @@ export type ProtocolChoice = Pick<
   ) => Readonly<Record<string, unknown>>;
 };
 
-/** A real product as one scenario has configured it. Its plugin adds the fields that only the plugin reads. */
-export interface SystemInUse {
-  /** Whether the system is the first role, which the scenario's clients contact. */
-  readonly hasClients: boolean;
-}
-
-export interface ServerPlan {
-  readonly name: string;
-  /** The node's fixed role, or null if the protocol has no fixed roles. */
-  readonly role: string | null;
-  /** True if the node is not an initial member and is added by a fault. */
-  readonly joins?: boolean;
-}
-
 /** The servers, clients, roles and regions of a scenario, which faults and expectations can refer to. */
 export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
   /** @internal */
@@ -85,9 +71,6 @@ export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset'>
   readonly workload: WorkloadDefinition | null;
   readonly regions: Regions;
 }
-
-/** The names of the nodes and clients in each region. */
-export type Regions = Readonly<Record<string, readonly string[]>>;
 
 /** Returns a server's permanent roles: its fixed role, or the roles that the protocol assigns to its index. */
 export function rolesPlayed(

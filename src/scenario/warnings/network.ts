@@ -1,5 +1,4 @@
-import type { LinkRule } from '../scenario.js';
-import type { Regions } from '../sections/topology.js';
+import type { LinkRule, Regions } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import type { Span } from '../text/tree.js';
 

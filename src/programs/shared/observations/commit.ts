@@ -1,10 +1,11 @@
 // The properties of atomic commit take their facts from the built-in protocols' logs and messages. Here, programs supply them.
 
+import type { Decided } from '../../../checkers/atomic-commit.js';
 import { areInTouch } from '../../../checkers/liveness/in-touch.js';
 import type { Window, WindowOutcome } from '../../../checkers/liveness/monitor.js';
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import type { Vote } from '../../../protocols/commit/shared/messages.js';
-import type { Decided, OfTransaction } from '../../../protocols/commit/shared/observations.js';
+import type { OfTransaction } from '../../../protocols/commit/shared/observations.js';
 import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.js';
 import { agreement } from '../../../protocols/commit/shared/properties/agreement.js';
 import { commitValidity } from '../../../protocols/commit/shared/properties/commit-validity.js';

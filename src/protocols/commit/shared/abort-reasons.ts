@@ -1,9 +1,10 @@
+import type { Begun, Decided } from '../../../checkers/atomic-commit.js';
 import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../metrics/metric.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Observations } from '../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../sim/message.js';
 import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import type { Begun, Decided, OfTransaction } from './observations.js';
+import type { OfTransaction } from './observations.js';
 
 const reasons = {
   'voted-no': 'a participant voted no at random (voteYes)',

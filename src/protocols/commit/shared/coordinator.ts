@@ -1,18 +1,11 @@
+import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Reply, Request, Result } from '../../../models/client.js';
 import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
 import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
 import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
-import type {
-  DecisionAck,
-  DecisionRequest,
-  Executed,
-  Outcome,
-  ThreePhaseMessage,
-  TransactionId,
-  Vote,
-} from './messages.js';
+import type { DecisionAck, DecisionRequest, Executed, ThreePhaseMessage, Vote } from './messages.js';
 import type { CommitOptions } from './options.js';
 import { type Held, openingOf, partitionOf } from './partition.js';
 import type { Asked, CoordinatorRecord, OpeningRecord } from './records.js';

@@ -1,13 +1,6 @@
+import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Json } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
-
-/**
- * A transaction ID of the form `session.sequence.incarnation`, where the last part is the coordinator's incarnation.
- */
-export type TransactionId = string;
-
-/** Once made, a decision never changes. */
-export type Outcome = 'commit' | 'abort';
 
 /**
  * Asks a participant to execute its subtransaction: lock the accounts, perform the reads and buffer the changes until

@@ -1,19 +1,4 @@
-import type { Outcome, TransactionId } from './messages.js';
-
-/** A coordinator started a transaction for a client command. */
-export interface Begun {
-  readonly transaction: TransactionId;
-  readonly session: number;
-  readonly sequence: number;
-}
-
-/** A coordinator or participant reached a decision. */
-export interface Decided {
-  readonly transaction: TransactionId;
-  readonly outcome: Outcome;
-  /** Set if the data model does not allow the transaction, as when an account would be overdrawn. */
-  readonly refused?: true;
-}
+import type { TransactionId } from '../../../checkers/atomic-commit.js';
 
 /** A transaction read an account, or a participant applied a committed write to it. */
 export interface Accessed {

@@ -2,13 +2,15 @@ import type { NodeId } from '../../../sim/message.js';
 import { duration } from '../../../text/quantities.js';
 import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
-export const ABANDONED_DECISION: string =
+const ABANDONED_DECISION =
   "the coordinator used up 'decisionRetries' and abandoned a decision, and a participant stayed in doubt until the end of the run";
 
 const NEEDS_EACH_VOTE = 'and a transaction needs the vote of each of its participants';
 
 /** What blocks a protocol for atomic commit. */
 export const commitOutageCauses: OutageCauses = {
+  appliesTo: ({ protocol }) => protocol.transactions !== undefined,
+  permanent: [ABANDONED_DECISION],
   missingNodes: blockedCommit,
   awaitedNode: unreachableParticipant,
   stuckState: lastingDoubt,

@@ -1,3 +1,4 @@
+import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Reply, Request } from '../../../models/client.js';
 import type { Json } from '../../../models/model.js';
 import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
@@ -5,16 +6,7 @@ import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
 import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
 import { acquire, type LockTable, release } from './locks.js';
-import type {
-  Decision,
-  DecisionRequest,
-  Execute,
-  Outcome,
-  Prepare,
-  ThreePhaseMessage,
-  TransactionId,
-  Vote,
-} from './messages.js';
+import type { Decision, DecisionRequest, Execute, Prepare, ThreePhaseMessage, Vote } from './messages.js';
 import type { CommitOptions } from './options.js';
 import { openingOf, type Partition, partitionOf } from './partition.js';
 import type { AfterImages, Asked, DecisionRecord, ParticipantRecord } from './records.js';

@@ -1,3 +1,4 @@
+import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
 import { DurableWrites } from '../../../models/durable-writes.js';
 import { plural } from '../../../text/quantities.js';
 import { transactionName } from '../../../text/transaction-name.js';
@@ -12,7 +13,7 @@ import type {
   PictureText,
 } from '../../kit/picture.js';
 import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
-import type { Outcome, TransactionId, Vote } from './messages.js';
+import type { Vote } from './messages.js';
 import { transactionNarrator } from './narrator.js';
 import type { CoordinatorRecord, ParticipantRecord } from './records.js';
 

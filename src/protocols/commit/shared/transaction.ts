@@ -1,8 +1,9 @@
+import type { TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Operation, Request } from '../../../models/client.js';
 import type { Json } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Waiter } from './deadlines.js';
-import type { TransactionId, Vote } from './messages.js';
+import type { Vote } from './messages.js';
 import type { Asked, OpeningRecord } from './records.js';
 import type { Share } from './shares.js';
 

@@ -1,7 +1,8 @@
+import type { TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Json } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Waiter } from './deadlines.js';
-import type { Execute, TransactionId } from './messages.js';
+import type { Execute } from './messages.js';
 import type { Asked, ParticipantRecord } from './records.js';
 
 /** The participant's timers, each with its own timeout handler. */

@@ -1,7 +1,7 @@
+import type { Outcome } from '../../../checkers/atomic-commit.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { BugDefinition } from '../../kit/definition.js';
 import { participantBugs, textbook } from '../shared/bugs.js';
-import type { Outcome } from '../shared/messages.js';
 import type { Work } from '../shared/work.js';
 import { ThreePhaseParticipant } from './participant.js';
 

@@ -1,17 +1,16 @@
+import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
 import type { Request } from '../../../models/client.js';
 import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
 import type {
   Decision,
   DecisionRequest,
   Execute,
-  Outcome,
   PreAbort,
   PreAbortAck,
   PreCommit,
   PreCommitAck,
   Prepare,
   State,
-  TransactionId,
 } from '../shared/messages.js';
 import type { CommitOptions } from '../shared/options.js';
 import { Participant } from '../shared/participant.js';

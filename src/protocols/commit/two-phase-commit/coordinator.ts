@@ -1,7 +1,8 @@
+import type { Outcome } from '../../../checkers/atomic-commit.js';
 import type { Request } from '../../../models/client.js';
 import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
 import { Coordinator } from '../shared/coordinator.js';
-import type { Decision, DecisionAck, DecisionRequest, Executed, Outcome, Vote } from '../shared/messages.js';
+import type { Decision, DecisionAck, DecisionRequest, Executed, Vote } from '../shared/messages.js';
 import type { CoordinatorWait, Transaction } from '../shared/transaction.js';
 import type { TwoPhaseOptions } from './options.js';
 import { RetryLimit } from './retry-limit.js';

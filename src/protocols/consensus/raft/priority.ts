@@ -1,5 +1,6 @@
 import type { Reply } from '../../../models/client.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
+import { isBuiltInOption } from '../../kit/built-in.js';
 import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
 import { Feature } from './feature.js';
@@ -121,7 +122,10 @@ export class LowPriority extends Feature {
 }
 
 /** What blocks Raft if some servers never lead. */
-export const priorityOutageCauses: OutageCauses = { noSuccessor: (_marks, cluster) => noElectableServer(cluster) };
+export const priorityOutageCauses: OutageCauses = {
+  appliesTo: ({ protocol }) => isBuiltInOption(protocol.options.witness),
+  noSuccessor: (_marks, cluster) => noElectableServer(cluster),
+};
 
 function noElectableServer(cluster: BlockedCluster): string | null {
   const running = cluster.members.filter((node) => cluster.isRunning(node));

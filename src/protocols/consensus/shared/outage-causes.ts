@@ -3,6 +3,7 @@ import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 /** What blocks a protocol that needs a quorum for an election or a ballot. */
 export const consensusOutageCauses: OutageCauses = {
+  appliesTo: ({ protocol }) => protocol.elections !== undefined || protocol.ballots !== undefined,
   missingNodes: (cluster) =>
     noFlexibleQuorum(cluster) ?? noMajority(cluster) ?? noProposer(cluster) ?? proposersCutOff(cluster),
 };

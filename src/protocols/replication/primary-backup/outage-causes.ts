@@ -3,6 +3,7 @@ import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 /** What blocks a protocol in which a view service appoints the leader. */
 export const viewOutageCauses: OutageCauses = {
+  appliesTo: ({ appointers }) => appointers !== null,
   missingNodes: (cluster) => noViewService(cluster) ?? selfDemotion(cluster) ?? tooFewInSync(cluster),
   leaseUs: ({ options }) => Number(options.lease),
   noSuccessor,

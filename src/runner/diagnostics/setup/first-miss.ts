@@ -1,4 +1,3 @@
-import { isPermanent } from '../../../protocols/outage-causes.js';
 import type { EventuallyExpectation } from '../../../scenario/scenario.js';
 import type { Totals } from '../rule.js';
 
@@ -8,10 +7,11 @@ export interface FirstMiss {
 }
 
 /** Returns the sweep's first failure if it is one of liveness, and if the user could avoid it with other settings. */
-export function firstMissOf({ scenario: { expect, run }, evidence }: Totals): FirstMiss | null {
+export function firstMissOf({ scenario: { expect, run, outageCauses = [] }, evidence }: Totals): FirstMiss | null {
   const violation = evidence.firstFailure?.violation;
   if (violation === undefined || expect.areFixed) return null;
-  if (isPermanent(evidence.explanations.ofFirstFailure?.obstacle)) return null;
+  const obstacle = evidence.explanations.ofFirstFailure?.obstacle ?? '';
+  if (outageCauses.some(({ permanent }) => permanent?.includes(obstacle))) return null;
   const missed = expect.eventually.find(({ property }) => property === violation.property);
   return missed === undefined ? null : { missed, isInExtraTime: violation.atUs > run.forUs + run.settleUs };
 }

@@ -1,6 +1,5 @@
-import { caveatsOf, type PresetCaveat, presetCaveatInWords } from '../../../protocols/presets/caveats.js';
-import { findPreset } from '../../../protocols/presets/index.js';
-import type { Preset } from '../../../protocols/presets/preset.js';
+import { caveatsOf, type PresetCaveat, presetCaveatInWords } from '../../../protocols/kit/presets/caveats.js';
+import type { Preset } from '../../../protocols/kit/presets/preset.js';
 import { presetUsageOf } from '../../../scenario/preset-usage.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { NO_REMEDY } from '../../verdict/facts.js';
@@ -34,8 +33,8 @@ export const presetCaveats: Rule<Found, Input> = {
 };
 
 function finish({ scenario, evidence }: Input): readonly Found[] {
-  const preset = findPreset(scenario.preset ?? '');
-  if (preset === null) return [];
+  const preset = scenario.presetInput?.preset;
+  if (preset === undefined) return [];
   const caveats = caveatsOf(preset, presetUsageOf(scenario, evidence.marks));
   return caveats.map((caveat) => ({ kind: kindOf(caveat), preset, caveat }));
 }

@@ -1,10 +1,9 @@
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { ServerState, StateFields } from '../../../protocols/kit/examples.js';
-import type { Scenario } from '../../scenario.js';
+import type { Scenario, ServerPlan } from '../../scenario.js';
 import type { Problems } from '../../text/problem.js';
 import { unknownName } from '../../text/section.js';
 import { type Tree, textOf } from '../../text/tree.js';
-import type { ServerPlan } from '../topology.js';
 import { readStates } from './states.js';
 
 /** Reads `explore.reach`, which is a mark or a state in the vocabulary of `given`. */

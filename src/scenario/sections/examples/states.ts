@@ -1,8 +1,8 @@
 import type { ServerState, StateFields } from '../../../protocols/kit/examples.js';
+import type { ServerPlan } from '../../scenario.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, checkKeys, listed } from '../../text/section.js';
 import { type MapTree, shortened, type Tree, valueAt } from '../../text/tree.js';
-import type { ServerPlan } from '../topology.js';
 import { type Context, readField } from './state-fields.js';
 
 /** Reads a map from node names to states. Returns the valid fields of each server, which are none if it is not listed. */

@@ -1,7 +1,7 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
-import { findPreset } from '../../../protocols/presets/index.js';
 import { loaderOf } from '../../plugin-loader.js';
+import { findPreset } from '../../registry.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type Tree, textOf } from '../../text/tree.js';
 import { readWords } from '../command-words.js';
@@ -66,7 +66,7 @@ function readOptions(
   if (map === null) return null;
   const own = loaderOf(protocol).readOptions?.(map, topology, servers, reading);
   if (own != null) return own;
-  const preset = findPreset(topology.preset ?? '');
+  const preset = findPreset(reading.registry, topology.preset);
   if (preset === null || topology.optionsOfSettings === undefined)
     return readGiven(map, protocol.options, protocol.name, problems);
 

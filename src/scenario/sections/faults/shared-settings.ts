@@ -1,5 +1,5 @@
 import type { FaultSubject } from '../../../faults/fault.js';
-import { findPreset } from '../../../protocols/presets/index.js';
+import { findPreset } from '../../registry.js';
 import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
 import type { Reading, Topology } from '../topology.js';
 
@@ -8,9 +8,9 @@ export function withSharedSettings(
   subject: FaultSubject,
   { value }: MapEntry,
   entry: MapTree,
-  { topology, problems }: Reading & { readonly topology: Topology | null },
+  { topology, problems, registry }: Reading & { readonly topology: Topology | null },
 ): FaultSubject {
-  const preset = findPreset(topology?.preset ?? '');
+  const preset = findPreset(registry, topology?.preset);
   const set = valueAt(entry, 'set');
   if (preset === null || set?.kind !== 'map') return subject;
   const shared = set.entries.find(({ key }) => Object.hasOwn(preset.settings, key) && preset.clusterWide?.test(key));

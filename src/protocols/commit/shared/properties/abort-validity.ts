@@ -1,10 +1,9 @@
+import type { Begun, Decided, TransactionId } from '../../../../checkers/atomic-commit.js';
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { reportViolation } from '../../../../checkers/property.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import { transactionName } from '../../../../text/transaction-name.js';
-import type { TransactionId } from '../messages.js';
-import type { Begun, Decided } from '../observations.js';
 import { DECIDED, Ledger } from './ledger.js';
 
 /** @internal Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */

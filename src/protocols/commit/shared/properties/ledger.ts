@@ -1,11 +1,12 @@
+import type { Decided, Outcome, TransactionId } from '../../../../checkers/atomic-commit.js';
 import type { Subject } from '../../../../checkers/property.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
-import type { CommitMessage, Decision, Outcome, TransactionId, Vote } from '../messages.js';
-import type { Decided, OfTransaction } from '../observations.js';
+import type { CommitMessage, Decision, Vote } from '../messages.js';
+import type { OfTransaction } from '../observations.js';
 
 /**
  * A node's decision on a transaction, once the decision is durable or the node has acted on it. Other nodes can rely on

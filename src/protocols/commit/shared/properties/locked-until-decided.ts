@@ -1,10 +1,10 @@
+import type { Decided, TransactionId } from '../../../../checkers/atomic-commit.js';
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import { transactionName } from '../../../../text/transaction-name.js';
-import type { TransactionId } from '../messages.js';
-import type { Accessed, Decided } from '../observations.js';
+import type { Accessed } from '../observations.js';
 import type { AfterImages, ParticipantRecord } from '../records.js';
 import { takeOut } from '../short-lists.js';
 import { Redos } from './redos.js';

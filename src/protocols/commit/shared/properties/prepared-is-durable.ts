@@ -1,8 +1,9 @@
+import type { TransactionId } from '../../../../checkers/atomic-commit.js';
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { transactionName } from '../../../../text/transaction-name.js';
-import type { TransactionId, Vote } from '../messages.js';
+import type { Vote } from '../messages.js';
 import type { Accessed } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';
 

@@ -13,6 +13,7 @@ export interface UsedFault extends FaultKind {
 
 /** What a scenario gives to its preset. */
 export interface PresetInput {
+  readonly preset: Preset;
   readonly settings: Values;
   readonly overridden: readonly string[];
   /** The keys that can decide a failover, but are not modelled. */

@@ -1,4 +1,4 @@
-import type { Fields } from '../../options/fields.js';
+import type { Fields } from '../../../options/fields.js';
 
 type Values = Readonly<Record<string, unknown>>;
 

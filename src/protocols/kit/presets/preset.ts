@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../../options/fields.js';
-import type { Distribution } from '../../sim/random/distribution.js';
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Distribution } from '../../../sim/random/distribution.js';
 import type { Comparison } from './comparisons.js';
 
 /** The value of an option, written as in a scenario file. */

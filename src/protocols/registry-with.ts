@@ -2,12 +2,14 @@ import { genericProperties } from '../checkers/registry.js';
 import { faults } from '../faults/registry.js';
 import { metricsIn } from '../metrics/metric.js';
 import { commonMetrics } from '../metrics/registry.js';
-import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { CustomFile, Programs, Registry } from '../scenario/registry.js';
 import { workloads } from '../workloads/registry.js';
-import type { CustomFile, Programs, Registry } from './registry.js';
+import type { ProtocolDefinition } from './kit/definition.js';
+import { outageCauses } from './outage-causes.js';
+import { presets } from './presets/index.js';
 
 /**
- * Returns a registry of the given protocols and all built-in workloads, faults and metrics.
+ * Returns a registry of the given protocols and all built-in workloads, faults, metrics and presets.
  * @param custom the protocol loaded from the file that the scenario names (`protocol: { use: ./lock.js }`)
  * @param customFile information about that file
  * @param programs the launcher for nodes that are external programs
@@ -27,6 +29,8 @@ export function registryWith(
     metrics: metricsIn(commonMetrics),
     faults,
     properties: genericProperties.map(({ name }) => name),
+    presets,
+    outageCauses,
     custom,
     customFile,
     programs,

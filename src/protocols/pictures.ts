@@ -1,0 +1,11 @@
+import { SuspicionPainter } from './detection/shared/picture.js';
+import type { ProtocolDefinition } from './kit/definition.js';
+import type { ChosenPicture } from './kit/picture.js';
+import { protocols } from './registry.js';
+
+/** Returns the picture that a protocol declares, or the default one of its family. */
+export function pictureOf({ picture, isDetector, node }: ProtocolDefinition): ChosenPicture {
+  const definition = picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
+  const isBundled = protocols.some((bundled) => bundled.picture === definition && bundled.node === node);
+  return { definition, isBundled };
+}
