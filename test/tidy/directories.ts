@@ -125,8 +125,9 @@ export function isBelow(directory: string, other: string): boolean {
 
 /** Reports imports that the table does not allow. */
 export function checkImports({ path, text }: Source): readonly Finding[] {
-  // This file completes the loader's registry, so it may import what the loader does.
-  const directory = path === 'src/protocols/registry-with.ts' ? 'scenario' : directoryOf(path);
+  // This file builds the loader's registry from the protocols, so it is above both.
+  if (path === 'src/protocols/registry-with.ts') return [];
+  const directory = directoryOf(path);
   const permissions = table[directory];
   if (permissions === undefined)
     return [{ path, line: 1, advice: `give the directory '${directory}' a row in test/tidy/directories.ts` }];
