@@ -1,5 +1,5 @@
 import { checkTransactions, TransactionLog, type TransactionModel } from '../src/checkers/transactions/index.js';
-import { HistoryReader } from '../src/histories/index.js';
+import { HistoryReader } from '../src/histories/reader.js';
 import { randomOf } from '../test/checkers/linearizability/generate.js';
 import { changeRead, type Isolation, Store } from '../test/checkers/transactions/generate.js';
 

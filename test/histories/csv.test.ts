@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HistoryReader, type ParsedEvent } from '../../src/histories/index.js';
+import type { ParsedEvent } from '../../src/histories/parsed-event.js';
+import { HistoryReader } from '../../src/histories/reader.js';
 
 function read(text: string, chunk = text.length) {
   const events: ParsedEvent[] = [];

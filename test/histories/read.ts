@@ -1,4 +1,6 @@
-import { ColumnHistory, HistoryReader, OperationEvents } from '../../src/histories/index.js';
+import { ColumnHistory } from '../../src/histories/column-history.js';
+import { OperationEvents } from '../../src/histories/model/operation-events.js';
+import { HistoryReader } from '../../src/histories/reader.js';
 import type { Model } from '../../src/models/model.js';
 import { modelNamed } from '../../src/models/registry.js';
 import type { HistoryEvent } from '../../src/workloads/history.js';

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ColumnHistory, HistoryProblem } from '../../src/histories/index.js';
+import { ColumnHistory } from '../../src/histories/column-history.js';
+import { HistoryProblem } from '../../src/histories/problem.js';
 import { modelNamed } from '../../src/models/registry.js';
 import type { HistoryEvent } from '../../src/workloads/history.js';
 import { eventsOf, readHistory } from './read.js';

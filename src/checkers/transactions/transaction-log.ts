@@ -1,4 +1,4 @@
-import type { EventSink } from '../../histories/index.js';
+import type { EventSink } from '../../histories/model/operation-events.js';
 import { Column } from '../../models/column.js';
 import { isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';

@@ -1,4 +1,5 @@
-import type { EventTaker, HistoryFile, ParsedEvent } from '../../histories/index.js';
+import type { HistoryFile } from '../../histories/normalise/normaliser.js';
+import type { EventTaker, ParsedEvent } from '../../histories/parsed-event.js';
 import type { Model } from '../../models/model.js';
 
 /** The file operations that are needed to check a history. */

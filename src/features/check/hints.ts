@@ -1,5 +1,6 @@
 import { type ConditionVerdict, checkHistory } from '../../checkers/check-history.js';
-import { type ColumnHistory, mayReturn } from '../../histories/index.js';
+import type { ColumnHistory } from '../../histories/column-history.js';
+import { mayReturn } from '../../histories/model/recognise.js';
 import { canonicalText } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { modelNamed } from '../../models/registry.js';

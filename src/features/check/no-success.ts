@@ -2,7 +2,7 @@
 
 import { sequential } from '../../checkers/conditions/sequential.js';
 import { OK, type TransactionLog, WRITE } from '../../checkers/transactions/transaction-log.js';
-import type { HistoryWarning } from '../../histories/index.js';
+import type { HistoryWarning } from '../../histories/warnings.js';
 import type { Model } from '../../models/model.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 

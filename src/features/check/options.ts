@@ -1,5 +1,5 @@
 import type { Standing } from '../../checkers/linearizability/index.js';
-import { EdnReader } from '../../histories/index.js';
+import { EdnReader } from '../../histories/records/edn.js';
 import { parseInteger } from '../../jobs/seeds/seeds.js';
 import type { Json } from '../../models/model.js';
 import { UsageError } from '../../options/usage-error.js';

@@ -1,6 +1,6 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
 import { sessionLevels } from '../../checkers/transactions/index.js';
-import type { ColumnHistory } from '../../histories/index.js';
+import type { ColumnHistory } from '../../histories/column-history.js';
 
 const BY_CLIENT_ORDER: readonly string[] = [
   'sequential',

@@ -1,4 +1,7 @@
-import { ColumnHistory, compareInstants, type HistoryFile, type Instant } from '../../histories/index.js';
+import { ColumnHistory } from '../../histories/column-history.js';
+import type { HistoryFile } from '../../histories/normalise/normaliser.js';
+import { compareInstants } from '../../histories/normalise/times.js';
+import type { Instant } from '../../histories/parsed-event.js';
 
 /**
  * Sorts the events by their times. Each process keeps its own order, and so does a tie.

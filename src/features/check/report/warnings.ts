@@ -1,4 +1,4 @@
-import type { HistoryWarning } from '../../../histories/index.js';
+import type { HistoryWarning } from '../../../histories/warnings.js';
 import type { CheckReport } from '../../../report/reporters/reporter.js';
 import { hang, printable, wrap } from '../../../report/terminal/text.js';
 import { glyphOf } from '../../../report/terminal/verdict.js';

@@ -1,5 +1,6 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
-import type { HistoryFormat, HistoryWarning } from '../../../../histories/index.js';
+import type { HistoryFormat } from '../../../../histories/records/record-source.js';
+import type { HistoryWarning } from '../../../../histories/warnings.js';
 import type { Excerpt } from './excerpt.js';
 
 /** A history file and the results of checking it. */

@@ -1,5 +1,5 @@
 import type { LevelVerdict, TransactionModel, TransactionsResult } from '../../../../checkers/transactions/index.js';
-import type { HistoryFormat } from '../../../../histories/index.js';
+import type { HistoryFormat } from '../../../../histories/records/record-source.js';
 
 /** A transaction history file and the results of checking it. */
 export interface CheckedTransactions {
