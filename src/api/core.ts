@@ -19,7 +19,6 @@ export type {
   TransactionsDefinition,
 } from '../metrics/measured-protocol.js';
 export type {
-  MeasuredPeriod,
   MeasuredProtocol,
   MeasuredRun,
   Meter,
@@ -30,8 +29,9 @@ export type {
   Samples,
 } from '../metrics/metric.js';
 export type { Statistics, Unit } from '../metrics/statistics/statistics.js';
-export type { Operation, Reply, Request, Result } from '../models/client.js';
-export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';
+export type { MeasuredPeriod } from '../metrics/timeline/periods.js';
+export type { Reply, Request, Result } from '../models/client.js';
+export type { Effect, FirstInFirstOut, Growth, Json, Model, Operation, OperationDefinition } from '../models/model.js';
 export { models } from '../models/registry.js';
 export type { Field, Fields, ValuesOf } from '../options/fields.js';
 export { type AsyncSource, defineAsync } from '../programs/async/define.js';
@@ -52,6 +52,7 @@ export type {
   Surroundings,
 } from '../protocols/kit/definition.js';
 export type * from '../protocols/kit/picture.js';
+export type { PictureDefinition } from '../protocols/kit/picture-definition.js';
 export { ReplicatedMachine } from '../protocols/kit/replicated-machine.js';
 export { type Numbered, Retransmitter } from '../protocols/kit/retransmitter.js';
 export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../protocols/kit/state-machine.js';
@@ -60,10 +61,10 @@ export type * from '../runner/result.js';
 export { Sweep } from '../runner/sweep/sweep.js';
 export type * from '../scenario/scenario.js';
 export type { Problem } from '../scenario/text/problem.js';
-export type { Liar, Lie } from '../sim/byzantine.js';
 export type { DiskDamage } from '../sim/disk/disk-health.js';
 export type { Cell, Disk, DiskMap, Log } from '../sim/disk/disk-types.js';
 export type { UndoneChange } from '../sim/disk/file-store.js';
+export type { Liar, Lie } from '../sim/lie.js';
 export type {
   CustomFeed,
   DropReason,
@@ -82,7 +83,7 @@ export type {
 export type { MembershipChange, Reconfigure } from '../sim/membership.js';
 export type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../sim/message.js';
 export { type Host, Node, type Process } from '../sim/node.js';
-export type { Capacity } from '../sim/process/work.js';
+export type { Capacity } from '../sim/node-plan.js';
 export type { Distribution } from '../sim/random/distribution.js';
 export type { ReplicatedLogs } from '../sim/replicated-logs.js';
 export type { Signed } from '../sim/signatures.js';

@@ -1,7 +1,6 @@
 import { isInformative } from '../histories/normalise/outcomes.js';
-import type { Operation } from '../models/client.js';
 import { valueTextOrEmpty } from '../models/exact-json.js';
-import type { Json, Model } from '../models/model.js';
+import type { Json, Model, Operation } from '../models/model.js';
 import { hasOwnObserved, isBuiltIn, modelWith } from '../models/origin.js';
 import type { History, HistoryEvent } from '../workloads/history.js';
 import { readingOf } from './linearizability/object-history.js';

@@ -1,7 +1,6 @@
 import type { MembershipChange } from '../sim/membership.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
-import type { groupShapes } from './groups.js';
 
 /** Set if a selector chooses only among the servers of one role. `without` names the other servers. */
 interface Among {
@@ -26,13 +25,16 @@ export type Target =
   | { readonly kind: 'party'; readonly party: 'sender' | 'receiver' }
   | { readonly kind: 'list'; readonly targets: readonly Target[] };
 
+/** The name of a partition shape. `groups.ts` says which links each one cuts. */
+export type GroupShape = 'halves' | 'majority-minority' | 'majorities-ring' | 'bridge' | 'random' | 'jepsen';
+
 /**
  * The groups of a partition. The groups are either listed explicitly or, for a named partition shape, chosen at random
  * when the fault starts.
  */
 export type Groups =
   | { readonly kind: 'groups'; readonly groups: readonly (readonly Target[])[] }
-  | { readonly kind: 'shape'; readonly shape: keyof typeof groupShapes };
+  | { readonly kind: 'shape'; readonly shape: GroupShape };
 
 /** The value that follows the verb. */
 export type FaultSubject =

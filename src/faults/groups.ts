@@ -1,6 +1,6 @@
 import type { NodeId } from '../sim/message.js';
 import { drawIndex, drawSome } from '../sim/random/random.js';
-import type { Groups } from './fault.js';
+import type { GroupShape, Groups } from './fault.js';
 import { resolveGroups, type TargetContext } from './targets.js';
 
 /** A directed pair of nodes. */
@@ -50,7 +50,7 @@ export const groupShapes = {
       return length === 3 ? shuffled.map((node, index) => [shuffled[(index + 1) % 3]!, node]) : ring(shuffled);
     },
   },
-} as const satisfies Readonly<Record<string, Shape>>;
+} as const satisfies Readonly<Record<GroupShape, Shape>>;
 
 /** The shapes that the fuzzer draws from. `jepsen` is left out, because it is itself a random choice of shapes. */
 export const basicShapes = Object.keys(groupShapes).filter((name) => name !== 'jepsen');

@@ -1,6 +1,5 @@
-import type { Operation } from './client.js';
 import { isRecord } from './json.js';
-import type { Effect, Model } from './model.js';
+import type { Effect, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** Balances by account. */

@@ -1,13 +1,4 @@
-import type { Json } from './model.js';
-
-/** An operation that a client submits to the replicated state machine. */
-export interface Operation {
-  /** The operation name, such as `read`, `write` or `cas`. */
-  readonly f: string;
-  /** The key to operate on. Keys are independent, and single-object models use ''. */
-  readonly key: string;
-  readonly value: unknown;
-}
+import type { Json, Operation } from './model.js';
 
 /** A client's command. The pair of `session` and `sequence` identifies it and stays the same across retries. */
 export interface Request {

@@ -1,5 +1,4 @@
-import type { Operation } from './client.js';
-import type { Effect, Model } from './model.js';
+import type { Effect, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** A counter that starts at 0. A lost or duplicated increment is visible in the next read. */

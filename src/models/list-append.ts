@@ -1,6 +1,5 @@
-import type { Operation } from './client.js';
 import { isArray } from './json.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** Lists by key. A missing key is an empty list. */

@@ -1,6 +1,5 @@
-import type { Operation } from './client.js';
 import { equalJson, isArray } from './json.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** An append-only log that starts empty. A read returns all entries. */

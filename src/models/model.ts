@@ -1,7 +1,14 @@
-import type { Operation } from './client.js';
-
 /** Plain JSON data, used for the states, arguments and results of a state machine. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
+
+/** An operation that a client submits to the replicated state machine. */
+export interface Operation {
+  /** The operation name, such as `read`, `write` or `cas`. */
+  readonly f: string;
+  /** The key to operate on. Keys are independent, and single-object models use ''. */
+  readonly key: string;
+  readonly value: unknown;
+}
 
 /**
  * The next state and the result of an operation. `ok: false` means that the operation was rejected and changed nothing.

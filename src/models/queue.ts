@@ -1,5 +1,4 @@
-import type { Operation } from './client.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** A FIFO queue that starts empty (the example in Herlihy & Wing 1990). */

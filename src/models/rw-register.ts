@@ -1,7 +1,6 @@
-import type { Operation } from './client.js';
 import { isArray } from './json.js';
 import { hasWriteStep } from './list-append.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** Registers by key. A missing key holds null. */

@@ -1,7 +1,6 @@
 import { firstIndex } from '../collections/sorted.js';
-import type { Operation } from './client.js';
 import { compareJson, isArray } from './json.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** A grow-only set that starts empty. A read returns the members sorted, but clients may report them in any order. */

@@ -1,6 +1,5 @@
-import type { Operation } from './client.js';
 import { isArray, isRecord } from './json.js';
-import type { Effect, Json, Model } from './model.js';
+import type { Effect, Json, Model, Operation } from './model.js';
 import { builtIn } from './origin.js';
 
 /** Messages by key. A message's index is its offset. */

@@ -1,5 +1,6 @@
 import { startsFault } from '../protocols/kit/narration/interrupted.js';
-import type { ChosenPicture, MessageLabel, PicturedMessage } from '../protocols/kit/picture.js';
+import type { MessageLabel, PicturedMessage } from '../protocols/kit/picture.js';
+import type { ChosenPicture } from '../protocols/kit/picture-definition.js';
 import { NodeNames } from '../runner/recording/node-names.js';
 import type { TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';

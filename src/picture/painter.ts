@@ -7,11 +7,11 @@ import type {
   MessageLabel,
   NodeLabel,
   PictureContext,
-  PictureDefinition,
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
 } from '../protocols/kit/picture.js';
+import type { PictureDefinition } from '../protocols/kit/picture-definition.js';
 import type { Status } from '../sim/world.js';
 
 const count = v.pipe(v.number(), v.safeInteger());

@@ -1,11 +1,6 @@
 import { countUpTo } from '../collections/sorted.js';
-import type {
-  EntryLabel,
-  FollowerProgress,
-  MessageLabel,
-  NodeLabel,
-  PictureDefinition,
-} from '../protocols/kit/picture.js';
+import type { EntryLabel, FollowerProgress, MessageLabel, NodeLabel } from '../protocols/kit/picture.js';
+import type { PictureDefinition } from '../protocols/kit/picture-definition.js';
 
 /** The results of a protocol's `picture`, as plain data. */
 export interface RecordedPicture {

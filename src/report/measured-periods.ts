@@ -1,9 +1,10 @@
 // Selects and words the periods that the metrics of a run have measured.
 import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../metrics/availability/outage-metrics.js';
 import { START_UP_TIME } from '../metrics/availability/start-up.js';
-import { type MeasuredPeriod, measuredLengthOf, type Sample } from '../metrics/metric.js';
+import { measuredLengthOf, type Sample } from '../metrics/metric.js';
 import { metricsOf } from '../metrics/registry.js';
 import { boundsOn } from '../metrics/statistics/bounds.js';
+import type { MeasuredPeriod } from '../metrics/timeline/periods.js';
 import type { RunResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { printable } from '../text/display.js';

@@ -1,5 +1,5 @@
 // Points from a failed bound to the period that exceeds it most.
-import type { MeasuredPeriod } from '../metrics/metric.js';
+import type { MeasuredPeriod } from '../metrics/timeline/periods.js';
 import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
 import { asSeconds } from '../text/written-durations.js';
 import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.js';

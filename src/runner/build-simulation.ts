@@ -8,9 +8,10 @@ import { regionsOf, serverPlans, servicePlans } from '../scenario/server-plans.j
 import type { Listener } from '../sim/listening/listener.js';
 import type { NodeId } from '../sim/message.js';
 import type { LinkOptions } from '../sim/network/link.js';
+import type { NodePlan } from '../sim/node-plan.js';
 import { exponential } from '../sim/random/distributions.js';
 import { Simulation } from '../sim/simulation.js';
-import type { NodePlan, SimulationPlan } from '../sim/simulation-plan.js';
+import type { SimulationPlan } from '../sim/simulation-plan.js';
 import type { World } from '../sim/world.js';
 import { Choices } from '../workloads/choices.js';
 import { Client, type Contacts } from '../workloads/client.js';

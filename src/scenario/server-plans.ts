@@ -1,10 +1,9 @@
 // Describes a scenario's servers and services to the engine.
 
 import { hasUserClasses } from '../protocols/kit/built-in.js';
-import type { Lie } from '../sim/byzantine.js';
+import type { Lie } from '../sim/lie.js';
 import { IDLE } from '../sim/membership.js';
-import type { Capacity } from '../sim/process/work.js';
-import type { NodePlan } from '../sim/simulation-plan.js';
+import type { Capacity, NodePlan } from '../sim/node-plan.js';
 import type { Scenario, ServerPlan } from './scenario.js';
 import { rolesPlayed } from './sections/topology.js';
 import { classOf } from './server-classes.js';

@@ -1,25 +1,9 @@
 import type { Core } from './core.js';
+import type { Liar } from './lie.js';
 import type { Message, Microseconds, NodeId } from './message.js';
 import type { Machine } from './process/machine.js';
 import { type RandomStream, randomStream } from './random/random.js';
-import type { Signatures, Signed } from './signatures.js';
-
-/** The capabilities of a Byzantine node that are available to a `Lie`. */
-export interface Liar {
-  readonly id: NodeId;
-  /** The other servers. */
-  readonly peers: readonly NodeId[];
-  /** Returns a uniform random number in [0, 1) from a stream reserved for Byzantine behavior. */
-  random(): number;
-  /** Signs arbitrary content, but only with the node's own key. */
-  sign<Content>(content: Content): Signed<Content>;
-}
-
-/**
- * A Byzantine behavior. The function returns the message to send in place of the original, or null to send nothing. The
- * function must not mutate the original message, which other nodes may also receive.
- */
-export type Lie<Sent extends Message = Message> = (message: Sent, to: NodeId, liar: Liar) => Message | null;
+import type { Signatures } from './signatures.js';
 
 /** The Byzantine behavior that every protocol supports: the node receives messages but sends none. */
 export const SILENT = 'silent';

@@ -1,5 +1,4 @@
-import type { Operation } from '../models/client.js';
-import type { Json, Model } from '../models/model.js';
+import type { Json, Model, Operation } from '../models/model.js';
 import { builtIn } from '../models/origin.js';
 import type { WorkloadDefinition } from './workload.js';
 

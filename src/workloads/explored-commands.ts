@@ -1,4 +1,4 @@
-import type { Operation } from '../models/client.js';
+import type { Operation } from '../models/model.js';
 import type { ExploredCommand, WorkloadDefinition } from './workload.js';
 
 /** The second round overwrites what the first has written. */

@@ -1,5 +1,4 @@
-import type { Operation } from '../models/client.js';
-import type { Json, Model } from '../models/model.js';
+import type { Json, Model, Operation } from '../models/model.js';
 import { type Offsets, streams } from '../models/streams.js';
 import type { DrawSource, WorkloadDefinition } from './workload.js';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Capacity } from '../../src/sim/process/work.js';
+import type { Capacity } from '../../src/sim/node-plan.js';
 import { id, type Script, Stage } from './harness.js';
 
 interface Job {

@@ -2,10 +2,10 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import { wellConnected } from './in-touch.js';
+import { incompleteView } from './incomplete-view.js';
 import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessContext, LivenessProperty } from './property.js';
 import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
-import { incompleteView } from './view.js';
 
 function replicasUp(world: World): readonly NodeId[] {
   const replicas = world.membersAndLearners;

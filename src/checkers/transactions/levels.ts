@@ -1,5 +1,3 @@
-import type { Anomaly } from './result.js';
-
 /**
  * The supported isolation levels, from weakest to strongest: Adya's PL-1, PL-2, PL-2.99, PL-SI, PL-3, and PL-3 with
  * real-time order (Adya 1999, chapters 3 and 4; Herlihy & Wing 1990, section 3). Repeatable read and snapshot isolation
@@ -90,7 +88,7 @@ export function anomalyNamed(name: AnomalyName): AnomalyDefinition {
 
 /** Returns true if an anomaly violates a level. */
 export function refutes(
-  { name, refutes: refuted }: Pick<Anomaly, 'name' | 'refutes'>,
+  { name, refutes: refuted }: { readonly name: AnomalyName; readonly refutes: readonly Level[] },
   level: Level | SessionLevel,
 ): boolean {
   if (level !== 'strong-session-snapshot-isolation' && level !== 'strong-session-serializable')

@@ -1,6 +1,6 @@
 // The first level of a search, in which one client sends every operation of the workload in turn.
 
-import type { Operation } from '../../models/client.js';
+import type { Operation } from '../../models/model.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { commandsInTurn } from '../../workloads/explored-commands.js';

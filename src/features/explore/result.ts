@@ -1,4 +1,4 @@
-import type { Operation } from '../../models/client.js';
+import type { Operation } from '../../models/model.js';
 import type { ServerView } from '../../protocols/kit/examples.js';
 import type { Verdict } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';

@@ -1,8 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
-import type { MeasuredPeriod } from '../metric.js';
-import { lengthOf, longestOf, overlapping, type Period } from '../timeline/periods.js';
-import { firstAnswerAmong } from '../timeline/probes.js';
+import { firstAnswerAmong } from '../timeline/first-answer.js';
+import { lengthOf, longestOf, type MeasuredPeriod, overlapping, type Period } from '../timeline/periods.js';
 import type { Fault } from '../timeline/timeline.js';
 import { silencesOf } from './silences.js';
 import { sortByKey } from './sort-by-key.js';

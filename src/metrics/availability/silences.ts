@@ -1,6 +1,6 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { firstAnswerAmong } from '../timeline/probes.js';
+import { firstAnswerAmong } from '../timeline/first-answer.js';
 import type { Fault } from '../timeline/timeline.js';
 import type { Wait } from './stalls.js';
 

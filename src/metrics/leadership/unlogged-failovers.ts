@@ -1,8 +1,8 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { MeasuredProtocol, MeasuredRun } from '../metric.js';
+import { firstAnswerAmong } from '../timeline/first-answer.js';
 import { overlapping } from '../timeline/periods.js';
-import { firstAnswerAmong } from '../timeline/probes.js';
 import { periodsIn } from '../timeline/timeline.js';
 import type { Vacancy } from '../timeline/vacancies.js';
 

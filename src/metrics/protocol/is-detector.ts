@@ -1,13 +1,11 @@
 import { ReportedDetectors } from '../../workloads/reported/detectors.js';
 import type { MeasuredProtocol, MetricsContext } from '../metric.js';
+import type { Detectors } from '../timeline/failures.js';
 
 /** A node class declares that it is a failure detector. Whether a program is one shows only in a run. */
 export function mayBeDetector({ isDetector, observes }: Pick<MeasuredProtocol, 'isDetector' | 'observes'>): boolean {
   return isDetector === true || observes?.includes('suspect') === true;
 }
-
-/** The servers that watch others, and those that they watch. Read them when the run has ended. */
-export type Detectors = Pick<ReportedDetectors, 'observers' | 'subjects'>;
 
 export function detectorsOf({ protocol, world, shared }: MetricsContext): Detectors {
   if (protocol.isDetector) return { observers: world.servers, subjects: world.servers };

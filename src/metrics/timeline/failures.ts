@@ -1,6 +1,5 @@
 // For failure detectors: finds the periods in which a fault disabled a server, and when each observer suspected it.
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Detectors } from '../protocol/is-detector.js';
 import { firstEndingAfter, NEVER, type Period } from './periods.js';
 import { areLinked, hears, holdsForMajority } from './reach.js';
 import {
@@ -12,6 +11,12 @@ import {
   stateAt,
   type Timeline,
 } from './timeline.js';
+
+/** The servers that watch others, and those that they watch. Read them when the run has ended. */
+export interface Detectors {
+  readonly observers: readonly NodeId[];
+  readonly subjects: readonly NodeId[];
+}
 
 export interface Failure extends Period {
   readonly node: NodeId;

@@ -1,8 +1,10 @@
 // The operations that show whether a service works again after a fault.
+
 import { firstIndex } from '../../collections/sorted.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Service } from '../availability/service.js';
+import { firstAnswerAmong } from './first-answer.js';
 import { NEVER, type Period } from './periods.js';
 
 export interface Probe {
@@ -15,18 +17,6 @@ export interface Probe {
 }
 
 export type ProbeFrom = (timeUs: Microseconds, writeWithinUs?: Microseconds) => Probe;
-
-/** The first of some answers, which are in order, that is not before `answeredFromUs` and was asked for from `invokedFromUs`. */
-export function firstAnswerAmong(
-  answers: readonly ClientOperation[],
-  invokedFromUs: Microseconds,
-  answeredFromUs: Microseconds = 0,
-): ClientOperation | undefined {
-  const fromUs = Math.max(invokedFromUs, answeredFromUs);
-  let index = firstIndex(answers.length, (each) => answers[each]!.endedUs! >= fromUs);
-  while (index < answers.length && answers[index]!.invokedUs < invokedFromUs) index += 1;
-  return answers[index];
-}
 
 function firstInvokedFrom(operations: readonly ClientOperation[], timeUs: Microseconds): ClientOperation | undefined {
   return operations[firstIndex(operations.length, (index) => operations[index]!.invokedUs >= timeUs)];

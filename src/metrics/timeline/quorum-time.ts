@@ -1,6 +1,5 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { MeasuredPeriod } from '../metric.js';
-import { coverageOf, firstEndingAfter } from './periods.js';
+import { coverageOf, firstEndingAfter, type MeasuredPeriod } from './periods.js';
 import { hasQuorum } from './reach.js';
 import { type ClusterState, periodsIn, type Timeline } from './timeline.js';
 

@@ -1,5 +1,4 @@
-import type { Operation } from '../../models/client.js';
-import type { Model } from '../../models/model.js';
+import type { Model, Operation } from '../../models/model.js';
 import type { Message } from '../../sim/message.js';
 import type { Conventions } from './conventions.js';
 

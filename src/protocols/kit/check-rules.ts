@@ -1,7 +1,7 @@
 import { genericProperties } from '../../checkers/registry.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
 import { nearest } from '../../text/nearest.js';
-import type { PictureDefinition } from './picture.js';
+import type { PictureDefinition } from './picture-definition.js';
 
 export type Report = (problem: string) => void;
 /** Validates the field at `path`, such as `bugs[0].node`, and reports any problems. */

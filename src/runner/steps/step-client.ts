@@ -1,5 +1,5 @@
-import type { Operation, Reply, Request, Result } from '../../models/client.js';
-import type { Json } from '../../models/model.js';
+import type { Reply, Request, Result } from '../../models/client.js';
+import type { Json, Operation } from '../../models/model.js';
 import type { Handlers, NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import { Tally } from '../../sim/tally.js';

@@ -1,7 +1,6 @@
-import { TIMEOUT } from '../../sim/events/event.js';
+import { TIMEOUT, type Timer } from '../../sim/events/event.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Timer } from '../../sim/time/timers.js';
 import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from './idle-run.js';
 
 /** What one timer of one server did. */

@@ -1,9 +1,9 @@
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
+import type { NodePlan } from '../../sim/node-plan.js';
 import { constant } from '../../sim/random/distributions.js';
 import { Simulation } from '../../sim/simulation.js';
-import type { NodePlan } from '../../sim/simulation-plan.js';
 import type { TimerPhase } from '../../sim/time/timer-phase.js';
 import type { Scenario } from '../scenario.js';
 import { servicePlans } from '../server-plans.js';

@@ -3,10 +3,10 @@ import type { SimulationEvent } from '../events/event.js';
 import type { DropReason } from '../listening/listener.js';
 import type { Microseconds, NodeId } from '../message.js';
 import type { Machine } from '../process/machine.js';
-import { allowsDuplicates, delivery } from './delivery.js';
+import { allowsDuplicates, type Duplicator, delivery } from './delivery.js';
 import type { FifoLinks } from './fifo-links.js';
+import type { HeldMessages } from './held-messages.js';
 import type { Network } from './network.js';
-import type { Transport } from './transport.js';
 
 /** What a step of the admission has done with a message. */
 type Outcome =
@@ -21,15 +21,17 @@ type Outcome =
 /** Postpones or drops a message that has reached its receiver, if the handler must not run now. */
 export class Admission {
   private readonly core: Core;
-  private readonly transport: Transport;
+  private readonly duplicator: Duplicator;
   private readonly network: Network;
   private readonly fifoLinks: FifoLinks;
+  private readonly held: HeldMessages;
 
-  constructor(core: Core, transport: Transport, network: Network, fifoLinks: FifoLinks) {
+  constructor(core: Core, duplicator: Duplicator, network: Network, fifoLinks: FifoLinks, held: HeldMessages) {
     this.core = core;
-    this.transport = transport;
+    this.duplicator = duplicator;
     this.network = network;
     this.fifoLinks = fifoLinks;
+    this.held = held;
   }
 
   /** Takes the steps in order, until one stops the message. `Transport.needsAdmission` must cover every step. */
@@ -102,7 +104,7 @@ export class Admission {
     const from = event.from as NodeId;
     if (receiver.process === null || !allowsDuplicates(core.machines[from]!)) return;
     core.tookEffect('message-duplicated');
-    const duplicate = delivery(at, from, receiver, this.transport.copyForDuplicate(from, event.message!), event.type!);
+    const duplicate = delivery(at, from, receiver, this.duplicator.copyForDuplicate(from, event.message!), event.type!);
     // The interceptor has already seen this message, so it does not see the duplicate.
     duplicate.shown = true;
     core.push(duplicate);
@@ -110,7 +112,7 @@ export class Admission {
 
   private hold(event: SimulationEvent): Outcome {
     this.core.tookEffect('message-delayed');
-    this.transport.held.add(event);
+    this.held.add(event);
     return 'postponed';
   }
 

@@ -19,6 +19,11 @@ export function addressedIncarnation(receiver: Machine): number {
   return Math.max(1, receiver.incarnation);
 }
 
+/** Supplies the message for a second delivery. */
+export interface Duplicator {
+  copyForDuplicate(from: NodeId, message: Message): Message;
+}
+
 export function allowsDuplicates(sender: Machine): boolean {
   return sender.plan.isNeverDuplicated !== true;
 }

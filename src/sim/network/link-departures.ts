@@ -1,13 +1,12 @@
 import type { Core } from '../core.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
 import type { Machine } from '../process/machine.js';
-import { allowsDuplicates, delivery } from './delivery.js';
+import { allowsDuplicates, type Duplicator, delivery } from './delivery.js';
 import type { FifoLinks } from './fifo-links.js';
 import { CORRUPTED, DUPLICATED, type Fate, LOST } from './link.js';
 import type { LinkTrouble } from './link-trouble.js';
 import type { Interception, MessageType } from './message-types.js';
 import type { Network } from './network.js';
-import type { Transport } from './transport.js';
 
 /** The time of a delivery until the link's queue has planned it. */
 const UNPLANNED: Microseconds = 0;
@@ -15,13 +14,13 @@ const UNPLANNED: Microseconds = 0;
 /** Sends the messages for which a latency is not enough, because a fault, a rate, an order or a loss applies. */
 export class LinkDepartures {
   private readonly core: Core;
-  private readonly transport: Transport;
+  private readonly duplicator: Duplicator;
   private readonly network: Network;
   private readonly fifoLinks: FifoLinks;
 
-  constructor(core: Core, transport: Transport, network: Network, fifoLinks: FifoLinks) {
+  constructor(core: Core, duplicator: Duplicator, network: Network, fifoLinks: FifoLinks) {
     this.core = core;
-    this.transport = transport;
+    this.duplicator = duplicator;
     this.network = network;
     this.fifoLinks = fifoLinks;
   }
@@ -69,7 +68,7 @@ export class LinkDepartures {
       event.connectionBreaks = fifoLinks.connections!.breaks(from, receiver.id);
     } else if ((fate === DUPLICATED || caught.isDuplicated) && allowsDuplicates(core.machines[from]!)) {
       core.tookEffect('message-duplicated');
-      const duplicate = delivery(UNPLANNED, from, receiver, this.transport.copyForDuplicate(from, message), type);
+      const duplicate = delivery(UNPLANNED, from, receiver, this.duplicator.copyForDuplicate(from, message), type);
       duplicate.lost = event.lost;
       link.follow(duplicate, link.copyLatency(), caught.extraDelay);
       core.push(duplicate);

@@ -1,10 +1,19 @@
 import type { Lies } from '../byzantine.js';
 import type { Core } from '../core.js';
 import type { Message, NodeId } from '../message.js';
-import { delivery } from './delivery.js';
+import type { NameTable } from '../name-table.js';
+import type { Machine } from '../process/machine.js';
+import { type Duplicator, delivery } from './delivery.js';
 import type { LinkDepartures } from './link-departures.js';
 import { type Interception, type MessageType, ORPHANED, PASS } from './message-types.js';
-import type { Transport } from './transport.js';
+
+/** The steps of `Transport` at which a message rejoins the ordinary path, and the state that they share. */
+interface OrdinaryPath extends Duplicator {
+  readonly types: NameTable<MessageType>;
+  handsOver: boolean;
+  send(sender: Machine, to: NodeId, message: Message, caught: Interception): void;
+  travel(from: NodeId, receiver: Machine, message: Message, type: MessageType): void;
+}
 
 /**
  * Sends the messages that strict mode inspects, a lying node rewrites or a fault intercepts, and those that have no
@@ -12,11 +21,11 @@ import type { Transport } from './transport.js';
  */
 export class WatchedDepartures {
   private readonly core: Core;
-  private readonly transport: Transport;
+  private readonly transport: OrdinaryPath;
   private readonly linkDepartures: LinkDepartures;
   private readonly lies: Lies;
 
-  constructor(core: Core, transport: Transport, linkDepartures: LinkDepartures, lies: Lies) {
+  constructor(core: Core, transport: OrdinaryPath, linkDepartures: LinkDepartures, lies: Lies) {
     this.core = core;
     this.transport = transport;
     this.linkDepartures = linkDepartures;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../message.js';
-import type { Program } from '../simulation-plan.js';
+import type { Program } from '../node-plan.js';
 
 /**
  * A deployment that overrides a node's original code or configuration. The version takes effect the next time the

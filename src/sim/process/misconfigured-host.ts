@@ -1,11 +1,11 @@
 import type { Core } from '../core.js';
 import type { Message, NodeId } from '../message.js';
-import type { Simulation } from '../simulation.js';
+import type { HostServices } from './host-services.js';
 import { LocalHost } from './local-host.js';
 import type { Machine } from './machine.js';
 
 /** Creates the host for a node's next process. */
-export function createHost(machine: Machine, simulation: Simulation, core: Core): LocalHost {
+export function createHost(machine: Machine, simulation: HostServices, core: Core): LocalHost {
   const isWrong = machine.versions.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
   return new (isWrong ? MisconfiguredHost : LocalHost)(machine, simulation, core);
 }
@@ -14,7 +14,7 @@ export function createHost(machine: Machine, simulation: Simulation, core: Core)
 class MisconfiguredHost extends LocalHost {
   private readonly addresses: ReadonlyMap<NodeId, NodeId>;
 
-  constructor(machine: Machine, simulation: Simulation, core: Core) {
+  constructor(machine: Machine, simulation: HostServices, core: Core) {
     const { id, versions } = machine;
     super(machine, simulation, core, versions.findLast(({ identity }) => identity !== null)?.identity ?? id);
     this.addresses = new Map(versions.flatMap(({ addresses }) => [...addresses]));

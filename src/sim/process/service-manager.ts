@@ -2,6 +2,7 @@ import type { Core } from '../core.js';
 import { nodeEvent, START } from '../events/event.js';
 import type { Listener } from '../listening/listener.js';
 import type { Microseconds, NodeId } from '../message.js';
+import type { ServicePlan } from '../node-plan.js';
 import type { Machine } from './machine.js';
 
 /** The mark with which a node reports that it is ready. */
@@ -9,16 +10,6 @@ export const READY = 'ready';
 
 /** The time from an exit that a disk error has caused to the restart. */
 export const RESTART_DELAY_US = 100_000;
-
-/** How a node that runs a user's program is started. */
-export interface ServicePlan {
-  /** The nodes that must be ready before this node starts for the first time. */
-  readonly after: readonly NodeId[];
-  /** Whether the node also waits for the settle phase, and for the servers that are then starting. */
-  readonly isFinalCheck: boolean;
-  /** What shows that the node is ready. `listening` is also met by a program that finishes. */
-  readonly readyAt: 'mark' | 'listening' | 'finish';
-}
 
 /** The latest failure after which a restart policy has started a program again. */
 export interface LastFailure {

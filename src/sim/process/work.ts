@@ -1,43 +1,10 @@
 import type { Core } from '../core.js';
 import { SimulationEvent, WORK } from '../events/event.js';
-import { Fifo, type Linked } from '../events/fifo.js';
 import { hashName } from '../hash.js';
-import type { Message, Microseconds } from '../message.js';
+import type { Microseconds } from '../message.js';
 import type { Executor } from './executor.js';
 import type { Machine } from './machine.js';
-
-/** The limits on a node's concurrent and queued jobs. */
-export interface Capacity {
-  /** The number of workers, each of which runs one job at a time. The default is 1. */
-  readonly workers?: number;
-  /** The maximum number of queued jobs. The default is unlimited. */
-  readonly queue?: number;
-}
-
-/**
- * A task that takes simulated time. The job is stored in an event's `message` field, as if it were a message from the
- * node to itself.
- */
-class Job implements Message, Linked<Job> {
-  /** The name of the timeout handler that is called when the job finishes. */
-  readonly type: string;
-  readonly durationUs: Microseconds;
-  readonly argument: unknown;
-  next: Job | null = null;
-
-  constructor(type: string, durationUs: Microseconds, argument: unknown) {
-    this.type = type;
-    this.durationUs = durationUs;
-    this.argument = argument;
-  }
-}
-
-/** The running and queued jobs of one process. */
-export class Workload {
-  busy = 0;
-  waiting = 0;
-  readonly queue = new Fifo<Job>();
-}
+import { Job, Workload } from './workload.js';
 
 /** Runs each node's jobs on its workers and queues additional jobs in arrival order. */
 export class WorkService {

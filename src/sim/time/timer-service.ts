@@ -1,11 +1,11 @@
 import { named } from '../../collections/named.js';
 import type { Core } from '../core.js';
-import { SimulationEvent, TIMEOUT } from '../events/event.js';
+import { SimulationEvent, TIMEOUT, Timer } from '../events/event.js';
 import type { Microseconds } from '../message.js';
 import { type Executor, handlerOf } from '../process/executor.js';
 import type { Machine } from '../process/machine.js';
 import type { DrawnPhase } from './timer-phase.js';
-import { Timer, timerKey } from './timers.js';
+import { timerKey } from './timers.js';
 
 /** Sets and fires timers according to each node's local clock. */
 export class TimerService {

@@ -1,4 +1,5 @@
-import type { Operation, Reply, Request } from '../../models/client.js';
+import type { Reply, Request } from '../../models/client.js';
+import type { Operation } from '../../models/model.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';

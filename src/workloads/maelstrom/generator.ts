@@ -1,4 +1,4 @@
-import type { Operation } from '../../models/client.js';
+import type { Operation } from '../../models/model.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { RandomStream } from '../../sim/random/random.js';
 

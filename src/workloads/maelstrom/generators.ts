@@ -1,4 +1,4 @@
-import type { Operation } from '../../models/client.js';
+import type { Operation } from '../../models/model.js';
 import { drawIndex } from '../../sim/random/random.js';
 import type { Caller, Cluster, MaelstromPlan, OperationGenerator } from './generator.js';
 import { KafkaGenerator } from './kafka.js';

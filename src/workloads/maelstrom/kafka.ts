@@ -1,5 +1,5 @@
-import type { Operation } from '../../models/client.js';
 import { isRecord } from '../../models/json.js';
+import type { Operation } from '../../models/model.js';
 import { endOf } from '../kafka.js';
 import type { Caller, FinalRead, MaelstromPlan, OperationGenerator } from './generator.js';
 import { KeyPool } from './key-pool.js';

@@ -1,5 +1,4 @@
-import type { Operation } from '../../../models/client.js';
-import type { Model } from '../../../models/model.js';
+import type { Model, Operation } from '../../../models/model.js';
 import { ignoresKeys, isBuiltIn, modelWith } from '../../../models/origin.js';
 import { ModelError } from './model-error.js';
 

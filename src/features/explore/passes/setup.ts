@@ -1,4 +1,4 @@
-import type { Operation } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import type { ExplorePlan, Scenario } from '../../../scenario/scenario.js';
 import { hasCommands } from '../../../workloads/workload.js';
 import { refuseTimed } from '../errors.js';

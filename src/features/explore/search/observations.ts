@@ -1,4 +1,4 @@
-import type { Operation } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { BoundedSearch } from './bounded-search.js';

@@ -4,7 +4,7 @@ import type { SecondResponse } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Process } from '../../../sim/node.js';
-import type { LocalHost } from '../../../sim/process/local-host.js';
+import type { ProcessHost } from '../../../sim/process/process-host.js';
 import type { Action } from '../search/action.js';
 
 /** The part of a node's state that decides which actions are enabled. */
@@ -28,7 +28,7 @@ export interface LocalState extends NodeState {
    * host. This field is null while the node is down.
    */
   readonly process: Process | null;
-  readonly host: LocalHost | null;
+  readonly host: ProcessHost | null;
   readonly fields: Saved;
   readonly files: Saved;
 }

@@ -1,10 +1,11 @@
 import { EPOCH, LONG_TIME, type ObjectStates, type Saved } from '../../../models/object-states.js';
 import type { Core } from '../../../sim/core.js';
 import type { StoredHandle } from '../../../sim/disk/journal.js';
+import { Timer } from '../../../sim/events/event.js';
 import { Fifo } from '../../../sim/events/fifo.js';
 import type { NodeId } from '../../../sim/message.js';
 import { HeldMessage, type Machine } from '../../../sim/process/machine.js';
-import { Timer, timerKey } from '../../../sim/time/timers.js';
+import { timerKey } from '../../../sim/time/timers.js';
 import type { Action } from '../search/action.js';
 import type { LocalState } from './local-state.js';
 import { SteppedClock } from './stepped-clock.js';

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../../sim/message.js';
+import type { Service } from '../../availability/service.js';
+import type { Disturbances } from '../disturbances.js';
 import { lengthOf, overlapping, type Period, partOf } from '../periods.js';
-import type { OpenIncident } from './open-incident.js';
 import type { Step } from './steps.js';
 
 /** What the clients saw in one step of an incident. The exceptions read only this. */
@@ -22,7 +23,15 @@ export interface Symptoms {
   readonly stalledUntilUs: Microseconds | null;
 }
 
-export function symptomsOf(step: Step, incident: OpenIncident): Symptoms {
+/** What the earlier steps of an incident contribute to the symptoms of the next. */
+interface IncidentSoFar {
+  readonly service: Service;
+  readonly disturbances: Disturbances;
+  readonly recovery: Period;
+  readonly stalledUntilUs: Microseconds | null;
+}
+
+export function symptomsOf(step: Step, incident: IncidentSoFar): Symptoms {
   const { disturbances } = incident;
   const { outageThresholdUs } = incident.service.rule;
   const precedesAnswer = (stall: Period) => stall.fromUs < step.probe.answer.untilUs;
@@ -49,7 +58,7 @@ export function symptomsOf(step: Step, incident: OpenIncident): Symptoms {
 function ownPartsOf(
   stalls: readonly Period[],
   step: Step,
-  { recovery, disturbances }: OpenIncident,
+  { recovery, disturbances }: IncidentSoFar,
 ): readonly Period[] {
   return overlapping(stalls, step.fromUs, step.untilUs)
     .map((stall) => partOf(stall, recovery.fromUs, step.untilUs))
@@ -60,7 +69,7 @@ function ownPartsOf(
  * A wait for a new leader counts even if operations often take as long, as they do on a lossy network. If a failover
  * ends at 1.015 s, and the write that waited for it ends at 1.025 s, the recovery is 25 ms, not 15 ms.
  */
-function stallsForLeader(step: Step, { service, recovery }: OpenIncident): readonly Period[] {
+function stallsForLeader(step: Step, { service, recovery }: IncidentSoFar): readonly Period[] {
   const [vacancy] = step.leaderless;
   if (vacancy === undefined || vacancy.fromUs >= step.probe.answer.untilUs) return [];
   const stalls = overlapping(service.stalls, vacancy.fromUs, vacancy.untilUs);

@@ -1,4 +1,5 @@
-import type { Operation, Result } from '../../../models/client.js';
+import type { Result } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: programs without type arguments must accept any message and option

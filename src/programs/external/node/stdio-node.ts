@@ -6,8 +6,8 @@ import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../sim/message.js';
 import type { Handler, Host, Process } from '../../../sim/node.js';
+import type { Program } from '../../../sim/node-plan.js';
 import { Signatures, type Signed } from '../../../sim/signatures.js';
-import type { Program } from '../../../sim/simulation-plan.js';
 import { type Body, Language } from '../words.js';
 
 /** A client request that one node forwards to another, because Maelstrom clients do not follow redirects. */

@@ -1,4 +1,4 @@
-import type { Liar } from '../../../sim/byzantine.js';
+import type { Liar } from '../../../sim/lie.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Signed } from '../../../sim/signatures.js';
 import type { GeneralsMessage, Letter, Plan } from './messages.js';

@@ -1,5 +1,5 @@
 import type { Reply } from '../../../models/client.js';
-import type { Liar } from '../../../sim/byzantine.js';
+import type { Liar } from '../../../sim/lie.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Signed } from '../../../sim/signatures.js';
 import { digestOf } from './certificates.js';

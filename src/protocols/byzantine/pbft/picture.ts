@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { COMMAND_LEGEND, entryOfCommand } from '../../kit/picture-labels.js';
 import type { Order } from './messages.js';
 

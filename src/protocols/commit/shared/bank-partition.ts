@@ -1,6 +1,5 @@
 import type { Transfer } from '../../../models/bank.js';
-import type { Operation } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
+import type { Json, Operation } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Held, Partition } from './partition.js';
 import { addRead, type Share, shareOf } from './shares.js';

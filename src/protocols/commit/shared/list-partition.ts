@@ -1,6 +1,5 @@
-import type { Operation } from '../../../models/client.js';
 import { answered, appendsOf, type ListStep, type Lists } from '../../../models/list-append.js';
-import type { Json } from '../../../models/model.js';
+import type { Json, Operation } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Partition } from './partition.js';
 import { addRead, type Share, shareOf } from './shares.js';

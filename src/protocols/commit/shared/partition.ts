@@ -1,5 +1,4 @@
-import type { Operation } from '../../../models/client.js';
-import type { Json, Model } from '../../../models/model.js';
+import type { Json, Model, Operation } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import { bankPartition } from './bank-partition.js';
 import { listPartition } from './list-partition.js';

@@ -6,12 +6,12 @@ import type {
   ClusterPainter,
   ClusterPicture,
   EntryLabel,
-  PictureDefinition,
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import type { Vote } from './messages.js';
 import { transactionNarrator } from './narrator.js';

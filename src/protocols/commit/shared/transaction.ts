@@ -1,6 +1,6 @@
 import type { TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Operation, Request } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
+import type { Request } from '../../../models/client.js';
+import type { Json, Operation } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Waiter } from './deadlines.js';
 import type { Vote } from './messages.js';

@@ -1,13 +1,7 @@
 import { isEqual } from '../../../sim/plain-data.js';
 import { electionNarrator } from '../../kit/narrators.js';
-import type {
-  ClusterPainter,
-  ClusterPicture,
-  PictureContext,
-  PictureDefinition,
-  PicturedEvent,
-  PicturedNode,
-} from '../../kit/picture.js';
+import type { ClusterPainter, ClusterPicture, PictureContext, PicturedEvent, PicturedNode } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { COMMAND_LEGEND, entryOfCommand, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
 import type { Narrator, NarratorContext } from '../../kit/step-caption.js';

@@ -5,11 +5,11 @@ import type {
   ClusterPainter,
   ClusterPicture,
   PictureContext,
-  PictureDefinition,
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
 } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import { Polls, pollNotes } from '../../kit/polls.js';
 import {

@@ -1,11 +1,6 @@
 import { electionNarrator, replicationNarrator } from '../../kit/narrators.js';
-import type {
-  EntryLabel,
-  MessageLabel,
-  PictureContext,
-  PictureDefinition,
-  PicturedMessage,
-} from '../../kit/picture.js';
+import type { EntryLabel, MessageLabel, PictureContext, PicturedMessage } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { answered, colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
 import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
 import { BasicRaft } from './basic-raft.js';

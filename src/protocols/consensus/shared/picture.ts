@@ -1,13 +1,7 @@
 import type { Request } from '../../../models/client.js';
 import { DurableWrites } from '../../../models/durable-writes.js';
-import type {
-  ClusterPicture,
-  PictureContext,
-  PictureDefinition,
-  PicturedEvent,
-  PicturedNode,
-  PictureText,
-} from '../../kit/picture.js';
+import type { ClusterPicture, PictureContext, PicturedEvent, PicturedNode, PictureText } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { answered, describeCommand, NOT_SYNCED } from '../../kit/picture-labels.js';
 import { ballotOfEpoch } from './ballot.js';
 import { quorumOf } from './quorums.js';

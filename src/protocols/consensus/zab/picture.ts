@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
 import type { Transaction } from './messages.js';
 

@@ -1,4 +1,4 @@
-import type { Liar } from '../../../sim/byzantine.js';
+import type { Liar } from '../../../sim/lie.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { DiagnosisMessage, Found, Passed } from './messages.js';
 

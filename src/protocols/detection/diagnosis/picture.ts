@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { SuspicionPainter, suspicionLabel } from '../shared/picture.js';
 
 export const diagnosisPicture: PictureDefinition<{ readonly named: readonly string[] }> = {

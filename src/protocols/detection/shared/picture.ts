@@ -3,11 +3,11 @@ import type {
   ClusterPainter,
   ClusterPicture,
   NodeLabel,
-  PictureDefinition,
   PicturedEvent,
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { listed } from '../../kit/picture-labels.js';
 
 /** If a cluster has more nodes than this, the table lists only the nodes that are faulty or suspected. */

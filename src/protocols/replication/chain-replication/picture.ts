@@ -1,5 +1,5 @@
 import { plural } from '../../../text/quantities.js';
-import type { PictureDefinition } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
 import type { Entry } from './messages.js';
 

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { BugDefinition } from '../../kit/definition.js';
 import { Coordinator } from './coordinator.js';

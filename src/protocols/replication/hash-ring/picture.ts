@@ -1,5 +1,6 @@
 import { plural } from '../../../text/quantities.js';
-import type { ClusterPicture, PictureDefinition } from '../../kit/picture.js';
+import type { ClusterPicture } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { listed } from '../../kit/picture-labels.js';
 
 /** Replicas report `holds`, and the coordinator reports `number` and `suspected`. */

@@ -1,4 +1,5 @@
-import type { Operation, Reply, Request, Result } from '../../../models/client.js';
+import type { Reply, Request, Result } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import { IDLE, type Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';

@@ -1,6 +1,5 @@
-import type { Operation } from '../../../models/client.js';
 import { canonicalText, compareJson, isArray } from '../../../models/json.js';
-import type { Effect, Json, Model } from '../../../models/model.js';
+import type { Effect, Json, Model, Operation } from '../../../models/model.js';
 import { builtIn } from '../../../models/origin.js';
 import type { WorkloadDefinition } from '../../../workloads/workload.js';
 

@@ -6,11 +6,11 @@ import type {
   ClusterPainter,
   ClusterPicture,
   PictureContext,
-  PictureDefinition,
   PicturedEvent,
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
 import type { Entry } from './messages.js';
 

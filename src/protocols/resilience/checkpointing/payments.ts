@@ -1,5 +1,5 @@
-import type { Operation, Request } from '../../../models/client.js';
-import type { Model } from '../../../models/model.js';
+import type { Request } from '../../../models/client.js';
+import type { Model, Operation } from '../../../models/model.js';
 import { builtIn } from '../../../models/origin.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { WorkloadDefinition } from '../../../workloads/workload.js';

@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 
 type State = { readonly phase: string; readonly money: number; readonly checkpoint: number };
 

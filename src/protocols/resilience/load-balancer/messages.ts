@@ -1,5 +1,4 @@
-import type { Operation } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
+import type { Json, Operation } from '../../../models/model.js';
 
 /** A request that a balancer forwards to a server. */
 export interface Work {

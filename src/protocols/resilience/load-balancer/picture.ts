@@ -1,5 +1,6 @@
 import { plural } from '../../../text/quantities.js';
-import type { NodeLabel, PictureDefinition } from '../../kit/picture.js';
+import type { NodeLabel } from '../../kit/picture.js';
+import type { PictureDefinition } from '../../kit/picture-definition.js';
 import { listed } from '../../kit/picture-labels.js';
 
 type ServerState = { readonly phase: string; readonly open: number; readonly workers: number; readonly queue: number };

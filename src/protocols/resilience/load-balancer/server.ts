@@ -1,4 +1,4 @@
-import type { Operation } from '../../../models/client.js';
+import type { Operation } from '../../../models/model.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';

@@ -1,5 +1,6 @@
 import { type Metric, metricNamed } from '../../../metrics/metric.js';
-import { type Omission, omissionsFor } from '../../../metrics/omissions.js';
+import type { Omission } from '../../../metrics/omission.js';
+import { omissionsFor } from '../../../metrics/omissions.js';
 import { together } from '../../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation, Scenario } from '../../../scenario/scenario.js';
 import { seedCount } from '../../sweep/wording.js';

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bank } from '../../../../src/models/bank.js';
-import type { Operation } from '../../../../src/models/client.js';
 import { listAppend } from '../../../../src/models/list-append.js';
-import type { Model } from '../../../../src/models/model.js';
+import type { Model, Operation } from '../../../../src/models/model.js';
 import { openingOf, partitionOf } from '../../../../src/protocols/commit/shared/partition.js';
 import type { NodeId } from '../../../../src/sim/message.js';
 

@@ -1,4 +1,5 @@
-import type { Operation, Request } from '../../../../src/models/client.js';
+import type { Request } from '../../../../src/models/client.js';
+import type { Operation } from '../../../../src/models/model.js';
 import { register } from '../../../../src/models/register.js';
 import type {
   AppendEntries,

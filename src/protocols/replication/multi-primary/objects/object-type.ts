@@ -1,6 +1,5 @@
-import type { Operation } from '../../../../models/client.js';
 import { equalJson } from '../../../../models/json.js';
-import type { Json } from '../../../../models/model.js';
+import type { Json, Operation } from '../../../../models/model.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { joined, type Vector } from '../vectors.js';
 
