@@ -4,7 +4,7 @@
  *     npm run bench -- faults
  */
 
-import { defaultRegistry } from '../src/programs/default-registry.js';
+import { defaultRegistry } from '../src/jobs/default-registry.js';
 import { runSeed } from '../src/runner/run.js';
 import { resultOfSeed } from '../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../src/scenario/index.js';

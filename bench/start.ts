@@ -5,7 +5,7 @@
  *     npm run build && npm run bench -- start
  */
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../src/programs/default-registry.js';
+import { defaultRegistry } from '../src/jobs/default-registry.js';
 import { loadScenarios } from '../src/scenario/index.js';
 import { type Cost, costOf } from './lib/command.js';
 import { median } from './lib/measure.js';

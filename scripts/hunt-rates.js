@@ -37,7 +37,7 @@ const source = `
   export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
   export { isVacuous } from './src/features/hunt/generate/tally.js';
   export { withoutPause } from './src/runner/turns.js';
-  export { defaultRegistry } from './src/programs/default-registry.js';
+  export { defaultRegistry } from './src/jobs/default-registry.js';
 `;
 
 const cpuSeconds = () => {

@@ -19,7 +19,7 @@ const source = `
   export { diagnose } from './src/report/index.js';
   export { runSeed } from './src/runner/run.js';
   export { ShrinkSearch } from './src/jobs/shrink/shrink.js';
-  export { defaultRegistry } from './src/programs/default-registry.js';
+  export { defaultRegistry } from './src/jobs/default-registry.js';
   export { documentOf, loadScenarios } from './src/scenario/index.js';
 `;
 

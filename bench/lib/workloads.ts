@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { RunOptions } from '../../src/runner/run-options.js';
 import { loadScenarios } from '../../src/scenario/index.js';

@@ -3,7 +3,7 @@ import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { catalogue } from '../../src/cli/catalogue.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';

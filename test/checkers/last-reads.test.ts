@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nothingLost } from '../../src/checkers/nothing-lost.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { Reply, Request } from '../../src/models/client.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readsConverge } from '../../src/checkers/liveness/reads-converge.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { Request } from '../../src/models/client.js';
 import { counter } from '../../src/models/counter.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { FakeWorld, id } from './fake-world.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { Reply, Request } from '../../src/models/client.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';

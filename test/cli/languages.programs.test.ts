@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { languages } from '../../src/programs/external/node/languages.js';
+import { languages } from '../../src/cli/languages.js';
 import { usePythonWithoutWrapper, useUnoptimisedRust } from '../programs/toolchains.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
 

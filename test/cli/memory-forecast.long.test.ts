@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { forecastMemory } from '../../src/platform/sweeps/memory-forecast.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 
 function told(duration: string): readonly string[] {

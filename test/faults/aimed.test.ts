@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../src/features/lessons/witness.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { edited } from '../../src/scenario/fixes/apply.js';
 import { loadScenarios } from '../../src/scenario/index.js';

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
 import { catalogue } from '../../src/cli/catalogue.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { faultInWords } from '../../src/report/faults-in-words.js';
 import { recorded, scenarioOf } from '../runner/scenario-of.js';
 

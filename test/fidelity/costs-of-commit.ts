@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';

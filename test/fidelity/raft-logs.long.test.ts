@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
 import { SteppedRun } from '../../src/runner/stepped-run.js';
 import { loadScenarios } from '../../src/scenario/index.js';

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { catalogue, protocolsWith } from '../../src/cli/catalogue.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { defineMetrics, type Meter, type MetricsDefinition, type Samples } from '../../src/metrics/metric.js';
 import { commonMetrics, metricsOf } from '../../src/metrics/registry.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { migrateArtifact } from '../../src/migrations/artifacts.js';
 import type { StoredScenario } from '../../src/migrations/scenarios/step.js';
 import { migrateScenario } from '../../src/migrations/scenarios/steps.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { migrateArtifact } from '../../src/migrations/artifacts.js';
 import { releaseOfRegression } from '../../src/migrations/regressions.js';
 import { migrateScenario } from '../../src/migrations/scenarios/steps.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { loadScenarios } from '../../src/scenario/load.js';

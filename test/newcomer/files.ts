@@ -4,7 +4,7 @@ import type { FaultDefinition } from '../../src/faults/definition.js';
 import { faults } from '../../src/faults/registry.js';
 import { hasDuration } from '../../src/faults/traits.js';
 import { crash } from '../../src/faults/verbs/crash.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { type Document, loadScenarios } from '../../src/scenario/index.js';

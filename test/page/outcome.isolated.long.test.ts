@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { recordingOf } from '../../src/platform/formats/recording.js';
 import { demonstrationOf } from '../../src/platform/load/demonstration.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';

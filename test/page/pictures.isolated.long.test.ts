@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { progressAt } from '../../src/picture/tracks.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { PictureText } from '../../src/protocols/kit/picture.js';

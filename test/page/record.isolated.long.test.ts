@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defineProtocol, Node } from '../../src/api/index.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import type { Animation } from '../../web/animation.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { copyOfStage } from '../../web/editor/stage-copy.js';
 import { orderOf } from '../../web/player/order.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { instant } from '../../src/text/quantities.js';
 import { type Animation, captionAfter, countUpTo, valueAt } from '../../web/animation.js';

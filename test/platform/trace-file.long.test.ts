@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import { jsonLines } from '../../src/platform/formats/json-lines.js';
 import { orderOfTrace } from '../../src/platform/formats/recording.js';
 import { isTraceFile, readTrace } from '../../src/platform/formats/trace-file.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { type Animation, valueAt } from '../../web/animation.js';

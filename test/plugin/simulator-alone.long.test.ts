@@ -55,5 +55,5 @@ it.each([
 });
 
 it('cannot bundle code that needs a host for programs', async () => {
-  await expect(bundled('src/programs/default-registry.ts')).rejects.toThrow('this bundle lacks src/programs');
+  await expect(bundled('src/jobs/default-registry.ts')).rejects.toThrow('this bundle lacks src/programs');
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { defaultReport, jsonReport, plainPainter, sampleSentence } from '../../src/report/index.js';
 import { githubReport } from '../../src/report/reporters/github.js';
 import { junitReport } from '../../src/report/reporters/junit.js';

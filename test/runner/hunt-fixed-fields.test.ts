@@ -3,7 +3,7 @@ import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js'
 import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { sized } from '../size.js';

@@ -5,7 +5,7 @@ import { probe } from '../../src/features/hunt/generate/probe.js';
 import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { SeedBudget } from '../../src/features/hunt/node/seed-budget.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { registryWith } from '../../src/protocols/registry-with.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { seedOfTurn } from './hunt-turns.js';

@@ -8,7 +8,7 @@ import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { changesMembers } from '../../src/features/hunt/generate/written-faults.js';
 import { omittedFaultFacts } from '../../src/features/hunt/node/omitted-faults.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { Document } from '../../src/scenario/index.js';
 import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { Collector } from '../../src/jobs/seeds/collector.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -1,4 +1,4 @@
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import type { RunResult, TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';

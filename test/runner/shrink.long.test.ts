@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../src/api/index.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { registryWith } from '../../src/protocols/registry-with.js';
 import type { Failing } from '../../src/report/results/shrinking.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 
 /** Returns the errors and warnings for a scenario with this protocol. */

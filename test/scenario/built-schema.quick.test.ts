@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 
 test('the build writes schema/scenario.json from the field tables', () => {
   const written = readFileSync(new URL('../../schema/scenario.json', import.meta.url), 'utf8');

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
 import { accepts } from './accepts.js';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { programBlocks } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { sized } from '../size.js';
 import { accepts } from './accepts.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { headings, load, MINIMAL, problemsOf, scenarioOf } from './fixtures.js';
 

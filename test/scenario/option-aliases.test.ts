@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { type LoadInput, loadScenarios } from '../../src/scenario/index.js';

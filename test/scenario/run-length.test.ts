@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { Node } from '../../src/sim/node.js';

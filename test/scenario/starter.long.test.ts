@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { starterScenario } from '../../src/cli/starter.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';

@@ -42,7 +42,6 @@ const layers: Readonly<Record<string, Layer>> = {
   'programs/systems': { imports: [...LOADING, 'programs/scenario'] },
   'programs/checks': { imports: CHECKING },
   'programs/plugins': { imports: [...CHECKING, 'programs/systems', 'programs/checks', 'programs/wire'] },
-  'programs/report': { imports: ['models', 'faults', 'report'], types: ['sim', 'runner'] },
   // The files that lie directly in the directory.
   programs: { imports: ['protocols', 'scenario', 'programs/external', 'programs/plugins'] },
 };
@@ -67,5 +66,5 @@ export function advisePrograms(path: string, target: string, typeOnly: boolean):
 
 /** Whether a file belongs to a plugin, which may name faults as a protocol does. */
 export function isPluginCode(path: string): boolean {
-  return directoryOf(path) === 'programs' && !/^programs\/(scenario|checks|plugins|report)$/.test(folderOf(path));
+  return directoryOf(path) === 'programs' && !/^programs\/(scenario|checks|plugins)$/.test(folderOf(path));
 }

@@ -6,7 +6,7 @@ import { blank, directoryOf, type Finding, lineAt, type Source } from './source.
 const observations = [
   'src/picture/',
   ...['src/sim/', 'src/report/counterexample/', 'src/report/argument/', 'src/report/diagnosis/'],
-  ...['src/report/processes/', 'src/programs/report/'],
+  'src/report/processes/',
   ...['src/report/narration/', 'src/report/figures/', 'src/report/traces/sequence.ts'],
   ...[
     'src/runner/recording/trace-recorder.ts',

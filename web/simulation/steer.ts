@@ -2,8 +2,8 @@ import { branchPointAt, scheduleUpTo } from '../../src/features/explore/interact
 import { HandsOnSession, takeoverAt, takeoverAtSameTime } from '../../src/features/explore/interactive/hands-on.js';
 import { inNotation } from '../../src/features/explore/interactive/in-notation.js';
 import { scenarioWithSteps } from '../../src/features/explore/interactive/saved-steps.js';
+import { defaultRegistry } from '../../src/jobs/default-registry.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';

@@ -10,7 +10,6 @@ import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import { startsNone } from '../../programs/external/child.js';
 import { programs } from '../../programs/external/index.js';
-import { type Language, languages } from '../../programs/external/node/languages.js';
 import { problemWithPlatform as problemWithExternalPrograms } from '../../programs/external/node/programs.js';
 import { problemWithPlatform as problemWithNativePrograms } from '../../programs/native/node/native-programs.js';
 import { withOwnPlugin } from '../../programs/plugins/index.js';
@@ -20,6 +19,7 @@ import { quoted } from '../../report/index.js';
 import { hasWindowsShell, invocation } from '../../text/commands.js';
 import { nearest } from '../../text/nearest.js';
 import { editorSchema } from '../editor-schema.js';
+import { type Language, languages } from '../languages.js';
 import { starterForSystem, starterScenario } from '../starter.js';
 
 export interface NewOptions {

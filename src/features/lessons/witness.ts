@@ -1,4 +1,4 @@
-import { defaultRegistry } from '../../programs/default-registry.js';
+import { defaultRegistry } from '../../jobs/default-registry.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { describeTrace } from '../../report/counterexample/counterexample.js';
 import { type Notation, notationOf } from '../../report/counterexample/notation.js';

@@ -1,7 +1,7 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { prepareDiagnosis } from '../../report/diagnosis/index.js';
+import { fileWindowsIn } from '../../report/processes/find-windows.js';
 import { isLock } from '../../report/processes/stacks.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';

@@ -1,6 +1,6 @@
-import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
+import { fileWindowsIn } from '../../report/processes/find-windows.js';
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';

@@ -5,7 +5,7 @@ import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { restoredRecord, reusableSearchPath } from '../../programs/native/node/recorded-path.js';
-import { changedBinaries, changedMachine } from '../../programs/wasm/node/binaries.js';
+import { changedBinaries, changedMachine } from '../../programs/shared/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { invocation } from '../../text/commands.js';
 import type { Artifact } from '../formats/artifact.js';

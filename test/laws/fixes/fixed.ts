@@ -1,4 +1,4 @@
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { edited } from '../../../src/scenario/fixes/apply.js';
 import { type Loaded, loadScenarios } from '../../../src/scenario/load.js';
 

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
 import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
 import { windowInWords } from '../../../src/report/processes/file-windows.js';
+import { fileWindowsIn } from '../../../src/report/processes/find-windows.js';
 import { scenarioOf, simulate } from './simulate.js';
 
 type Steps = readonly ('file' | 'awaitFile' | 'rename' | 'directory' | 'awaitDirectory' | 'sleep' | 'reply')[];

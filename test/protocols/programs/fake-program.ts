@@ -1,4 +1,4 @@
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import type { Child, Launch } from '../../../src/programs/external/child.js';
 import { programs } from '../../../src/programs/external/index.js';
 import { runSeed } from '../../../src/runner/run.js';

@@ -6,7 +6,7 @@ import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { runSeed } from '../../../src/runner/run.js';

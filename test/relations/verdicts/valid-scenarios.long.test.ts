@@ -1,6 +1,6 @@
 // No valid scenario gives an internal error. Short runs and long timeouts leave the most questions to the extra time.
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../../src/scenario/index.js';

@@ -1,7 +1,7 @@
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { explainJob } from '../../../src/jobs/explain/explain-failure.js';
 import { type Explanation, failureOf } from '../../../src/jobs/explain/failure.js';
 import { subjectOf } from '../../../src/jobs/subject.js';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { defaultReport } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { runSeed } from '../../../src/runner/run.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { inspectWindows } from '../../../src/jobs/programs/windows.js';
-import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
 import { diagnose } from '../../../src/report/index.js';
 import { windowInWords } from '../../../src/report/processes/file-windows.js';
+import { fileWindowsIn } from '../../../src/report/processes/find-windows.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
 

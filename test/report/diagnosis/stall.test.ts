@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { findDependence } from '../../../src/jobs/shrink/decisive.js';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { contentOf } from '../../../src/report/counterexample/message-fields.js';

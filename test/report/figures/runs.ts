@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { Raft } from '../../../src/protocols/consensus/raft/raft.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { protocols } from '../../../src/protocols/registry.js';

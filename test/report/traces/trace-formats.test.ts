@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import { perfetto } from '../../../src/report/traces/perfetto.js';
 import { shiviz } from '../../../src/report/traces/shiviz.js';
 import { runSeed } from '../../../src/runner/run.js';

@@ -4,7 +4,7 @@ import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
 import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import { HistoryReader } from '../../../src/histories/reader.js';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import type { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/jobs/default-registry.js';
 import type { Reply, Request } from '../../../src/models/client.js';
-import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { loadScenarios } from '../../../src/scenario/index.js';

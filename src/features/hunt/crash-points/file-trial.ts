@@ -1,7 +1,7 @@
 import { callOn, storageOf } from '../../../jobs/programs/windows.js';
-import { partOf } from '../../../programs/report/find-windows.js';
 import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
 import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';
+import { partOf } from '../../../report/processes/find-windows.js';
 import type { FilePart } from '../../../sim/disk/file-record.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';

@@ -2,7 +2,7 @@ import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
-import { exitsAtError } from '../../../programs/report/find-windows.js';
+import { exitsAtError } from '../../../report/processes/find-windows.js';
 import { isSameFinding } from '../../../runner/checks/findings.js';
 import type { RunResult, RunViolation } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { isInPath } from '../../../environment/search-path.js';
 import { selectSeeds } from '../../../jobs/seeds/seeds.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { type CommonOptions, jobsOf } from '../../../platform/operations/options.js';
-import { isInPath } from '../../../programs/external/node/programs.js';
 import type { GradeReport, SubmissionGrade } from '../report/grades.js';
 import { gradeFolder } from './grade-folder.js';
 import { bundledLabs, type Lab, openLab, readManifest, scenarioFiles, stagesOf } from './lab.js';

@@ -1,12 +1,13 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
+import { isInPath } from '../../../environment/search-path.js';
 import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';
 import { Servers } from '../../servers/node/servers.js';
+import { registerBinaries } from '../../shared/binaries.js';
 import { ProgramError } from '../../shared/errors.js';
 import { wasmPrograms } from '../../wasm/index.js';
-import { registerBinaries } from '../../wasm/node/binaries.js';
 import { type LoadedModule, loadModule, runsAsWebAssembly } from '../../wasm/node/modules.js';
 import type { Launch } from '../child.js';
 import { programs } from '../index.js';
@@ -60,12 +61,6 @@ export function problemWithPath(path: string): string | null {
   if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
   const module = loadModule(resolve(path), 'maelstrom');
   return typeof module === 'string' ? `${path} ${module}` : null;
-}
-
-/** On Windows, `go` stands for `go.exe` or for a file with another extension in PATHEXT. */
-export function isInPath(program: string, { PATH = '', PATHEXT = '' } = process.env): boolean {
-  const names = [program, ...PATHEXT.split(';').map((extension) => program + extension.toLowerCase())];
-  return PATH.split(delimiter).some((each) => names.some((name) => existsSync(join(each, name))));
 }
 
 export function problemWithPlatform(): string | null {

@@ -11,8 +11,8 @@ import { isExecutable, NativePrograms, problemWithPlatform } from '../../native/
 import { cachedPreparation } from '../../native/node/preparations.js';
 import type { DirectoryImage } from '../../os/fs/image.js';
 import type { ServerSupport } from '../../scenario/support.js';
+import { type NativeRecord, registerBinaries } from '../../shared/binaries.js';
 import { Systems } from '../../systems/node/systems.js';
-import { type NativeRecord, registerBinaries } from '../../wasm/node/binaries.js';
 import { digestOf } from '../../wasm/node/go-build.js';
 import { isGoPackage } from '../../wasm/node/go-sources.js';
 import type { GoPackage } from '../../wasm/node/go-tool.js';

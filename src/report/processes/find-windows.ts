@@ -1,17 +1,17 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
 import { faultNamed } from '../../faults/traits.js';
 import { DISK_WRITES } from '../../models/durable-writes.js';
-import { lossesIn, pathInWords, undoneIn } from '../../report/processes/file-records.js';
+import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
+import type { FilePart } from '../../sim/disk/file-record.js';
+import type { UndoneChange } from '../../sim/disk/file-store.js';
+import { lossesIn, pathInWords, undoneIn } from './file-records.js';
 import {
   type FileOperation,
   type FileWindow,
   fileOperationIn,
   operationInWords,
   type Suspect,
-} from '../../report/processes/file-windows.js';
-import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
-import type { FilePart } from '../../sim/disk/file-record.js';
-import type { UndoneChange } from '../../sim/disk/file-store.js';
+} from './file-windows.js';
 
 /** Each window costs one more run of the seed. */
 const MOST_WINDOWS = 3;

@@ -1,9 +1,10 @@
 // What `replay --stacks`, `--export` and `--core` print.
-import { nodeLines } from '../../report/processes/stacks.js';
-import { quoted } from '../../report/reproduce.js';
-import type { Core, Export, Inspection } from '../../report/results/inspection.js';
-import { left, plural, printable, widest } from '../../report/terminal/text.js';
+
 import { instant } from '../../text/quantities.js';
+import { quoted } from '../reproduce.js';
+import type { Core, Export, Inspection } from '../results/inspection.js';
+import { left, plural, printable, widest } from '../terminal/text.js';
+import { nodeLines } from './stacks.js';
 
 const EVERYTHING = { groups: Number.POSITIVE_INFINITY, frames: Number.POSITIVE_INFINITY };
 

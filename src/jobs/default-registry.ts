@@ -1,10 +1,10 @@
+import { startsNone } from '../programs/external/child.js';
+import { programs } from '../programs/external/index.js';
+import { withPlugins } from '../programs/plugins/index.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols } from '../protocols/registry.js';
 import { registryWith } from '../protocols/registry-with.js';
 import type { Programs, Registry } from '../scenario/registry.js';
-import { startsNone } from './external/child.js';
-import { programs } from './external/index.js';
-import { withPlugins } from './plugins/index.js';
 
 const unstarted: Programs = { protocol: programs(startsNone), problemWith: () => null };
 
