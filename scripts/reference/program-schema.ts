@@ -1,5 +1,4 @@
-import { startsNone } from '../../src/programs/external/child.js';
-import { programs } from '../../src/programs/external/index.js';
+import { unstartedPrograms } from '../../src/programs/external/index.js';
 import {
   ASYNC_FIELDS,
   MAELSTROM_PROGRAM_FIELDS,
@@ -12,7 +11,7 @@ import type { ProgramValue, Shapes } from '../../src/scenario/fields/shape.js';
 import type { JsonSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 
-export const EXTERNAL_FIELDS: Shapes = { ...MAELSTROM_PROGRAM_FIELDS, ...programs(startsNone).options };
+export const EXTERNAL_FIELDS: Shapes = { ...MAELSTROM_PROGRAM_FIELDS, ...unstartedPrograms().options };
 
 const TEXT = { type: 'string' };
 const SCALAR = { type: ['string', 'number', 'boolean'] };

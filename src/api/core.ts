@@ -1,8 +1,5 @@
 // The public API without the built-in protocols. Those protocols take longer to load than the rest of the API.
 
-// The public types include the fields that this module adds to them.
-import '../programs/scenario/support.js';
-
 export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
 export type { View } from '../checkers/liveness/view.js';
@@ -34,8 +31,14 @@ export type { Reply, Request, Result } from '../models/client.js';
 export type { Effect, FirstInFirstOut, Growth, Json, Model, Operation, OperationDefinition } from '../models/model.js';
 export { models } from '../models/registry.js';
 export type { Field, Fields, ValuesOf } from '../options/fields.js';
-export { type AsyncSource, defineAsync } from '../programs/async/define.js';
-export type { AsyncNode, AsyncResult, CallOptions } from '../programs/async/guest/api.js';
+// This module also adds fields to the public types.
+export {
+  type AsyncNode,
+  type AsyncResult,
+  type AsyncSource,
+  type CallOptions,
+  defineAsync,
+} from '../programs/index.js';
 export { AccrualDetector, type AccrualOptions } from '../protocols/detection/shared/accrual-detector.js';
 export { Suspicions } from '../protocols/detection/shared/suspicions.js';
 export { ProtocolSourceError } from '../protocols/kit/check-source.js';

@@ -9,12 +9,8 @@ import { worldMarks } from '../faults/world-marks.js';
 import { type Metric, metricsIn } from '../metrics/metric.js';
 import { commonMetrics } from '../metrics/registry.js';
 import type { Field } from '../options/fields.js';
-import { startsNone } from '../programs/external/child.js';
-import { programs } from '../programs/external/index.js';
-import { PROGRAM_FIELDS, ROLE_FIELDS } from '../programs/scenario/fields.js';
-import { assertions } from '../programs/servers/events/assertions.js';
-import { settingsOf } from '../programs/systems/definition.js';
-import { bundledFolder, bundledSystems, readSystemFolder } from '../programs/systems/node/folders.js';
+import { assertions, PROGRAM_FIELDS, ROLE_FIELDS, settingsOf, unstartedPrograms } from '../programs/index.js';
+import { bundledFolder, bundledSystems, readSystemFolder } from '../programs/node.js';
 import type { BugDefinition, ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols as ours } from '../protocols/registry.js';
 import { reporters } from '../report/index.js';
@@ -96,7 +92,7 @@ export function catalogue(protocols: Protocols = ours): readonly Entry[] {
     ...[...workloads, ...protocols.flatMap(({ ownWorkloads = [] }) => ownWorkloads)].map(
       (workload): Entry => ({
         ...{ kind: 'workloads', name: workload.name, about: workload.about, source: null },
-        protocols: [...protocols, programs(startsNone)]
+        protocols: [...protocols, unstartedPrograms()]
           .filter((protocol) => protocol.workloads.includes(workload.name))
           .map(({ name }) => name),
         details: sections({

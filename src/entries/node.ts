@@ -5,7 +5,7 @@
  */
 
 // The public types include the fields that this module adds to them.
-import '../programs/scenario/support.js';
+import '../programs/index.js';
 
 export { reloadProtocols } from '../environment/load-settings.js';
 export type { CheckHistoryOptions, CheckHistoryReport, HistoryResult } from '../features/check/node/index.js';

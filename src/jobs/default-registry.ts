@@ -1,12 +1,10 @@
-import { startsNone } from '../programs/external/child.js';
-import { programs } from '../programs/external/index.js';
-import { withPlugins } from '../programs/plugins/index.js';
+import { unstartedPrograms, withPlugins } from '../programs/index.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols } from '../protocols/registry.js';
 import { registryWith } from '../protocols/registry-with.js';
 import type { Programs, Registry } from '../scenario/registry.js';
 
-const unstarted: Programs = { protocol: programs(startsNone), problemWith: () => null };
+const unstarted: Programs = { protocol: unstartedPrograms(), problemWith: () => null };
 
 /**
  * Returns a registry of all built-in protocols, workloads, faults and metrics.

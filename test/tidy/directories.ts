@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import { adviseFeature, adviseLayer } from './features.js';
 import { advisePrograms } from './programs.js';
-import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
+import { blank, directoryOf, type Finding, importsOf, lineAt, type Source } from './source.js';
 
 /** The imports that a directory may use. Directories in `types` may be imported only with `import type`. */
 interface Permissions {
@@ -86,7 +86,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   },
   picture: { directories: withPrograms, types: [], packages: ['valibot'] },
   jobs: { directories: withPrograms, types: [], packages: ['yaml'] },
-  api: { directories: withPrograms, types: [], packages: [] },
+  api: { directories: [...withPrograms, 'jobs'], types: [], packages: [] },
   migrations: { directories: ['options', 'metrics', 'protocols', 'scenario'], types: ['verdicts'], packages: ['yaml'] },
   platform: {
     directories: [...withPrograms, 'environment', 'jobs', 'migrations'],
@@ -159,37 +159,6 @@ export function checkPluginKinds({ path, text }: Source): readonly Finding[] {
       line: lineAt(text, match.index),
       advice: `instead of ${match[0]}, use a capability or a method of the plugin (src/runner/plugin.ts)`,
     }));
-}
-
-interface Import {
-  readonly specifier: string;
-  readonly typeOnly: boolean;
-  readonly line: number;
-}
-
-function importsOf(text: string): readonly Import[] {
-  const code = blank(text, { strings: 'keep' });
-  // Match static imports and re-exports, and then `import('…')` as an expression or a type.
-  const statement = /^\s*(?:import|export)\s(type\s)?(?:[^'";]*\sfrom\s)?\s*'([^']+)'/gm;
-  const call = /\bimport\(\s*'([^']+)'\s*\)(\.\w)?/g;
-  const augmentation = /^declare module '(\.[^']+)'/gm;
-  return [
-    ...[...code.matchAll(augmentation)].map((match) => ({
-      specifier: match[1]!,
-      typeOnly: true,
-      line: lineAt(text, match.index),
-    })),
-    ...[...code.matchAll(statement)].map((match) => ({
-      specifier: match[2]!,
-      typeOnly: match[1] !== undefined,
-      line: lineAt(text, match.index + match[0].length),
-    })),
-    ...[...code.matchAll(call)].map((match) => ({
-      specifier: match[1]!,
-      typeOnly: match[2] !== undefined && !code.slice(0, match.index).trimEnd().endsWith('await'),
-      line: lineAt(text, match.index),
-    })),
-  ];
 }
 
 function adviseFile(path: string, target: string, typeOnly: boolean, permissions: Permissions): string | null {

@@ -1,4 +1,5 @@
-import { directoryOf, layerOf } from './source.js';
+import { dirname, join } from 'node:path/posix';
+import { directoryOf, type Finding, importsOf, layerOf, type Source } from './source.js';
 
 /** What a folder of `programs/` may import, besides itself. Its sibling folders are written as `programs/NAME`. */
 interface Layer {
@@ -42,12 +43,44 @@ const layers: Readonly<Record<string, Layer>> = {
   'programs/systems': { imports: [...LOADING, 'programs/scenario'] },
   'programs/checks': { imports: CHECKING },
   'programs/plugins': { imports: [...CHECKING, 'programs/systems', 'programs/checks', 'programs/wire'] },
-  // The files that lie directly in the directory.
-  programs: { imports: ['protocols', 'scenario', 'programs/external', 'programs/plugins'] },
 };
 
 /** The directories that every layer may import. The empty name stands for `version.ts`. */
 const SHARED = ['collections', 'internal-errors', 'text', ''];
+
+export const ENTRIES = ['src/programs/index.ts', 'src/programs/node.ts'];
+
+const isInPrograms = (path: string) => path.startsWith('src/programs/');
+
+/** Returns the path of the source file that a relative import names. */
+const targetOf = (path: string, specifier: string) => join(dirname(path), specifier).replace(/\.js$/, '.ts');
+
+/** Code outside `programs/` imports only its entries. Code inside never does, because that would form a cycle. */
+export function checkProgramEntries({ path, text }: Source): readonly Finding[] {
+  return importsOf(text).flatMap(({ specifier, line }) => {
+    const advice = specifier.startsWith('.') ? adviseEntries(path, targetOf(path, specifier)) : null;
+    return advice === null ? [] : [{ path, line, advice }];
+  });
+}
+
+function adviseEntries(path: string, target: string): string | null {
+  if (!isInPrograms(target)) return null;
+  const isEntry = ENTRIES.includes(target);
+  if (isInPrograms(path)) return isEntry ? `instead of ${target}, import the file that defines the name` : null;
+  return isEntry ? null : `instead of ${target}, import ${ENTRIES.join(' or ')}`;
+}
+
+/** Returns the files that Node loads together with these files, if it runs the sources without a bundler. */
+export function loadedWith(paths: readonly string[], sources: readonly Source[]): readonly string[] {
+  const texts = new Map(sources.map(({ path, text }) => [path, text]));
+  const loaded = new Set(paths);
+  // The loop also visits the files that it adds.
+  for (const path of loaded) {
+    for (const { specifier, isEager } of importsOf(texts.get(path) ?? ''))
+      if (isEager && specifier.startsWith('.')) loaded.add(targetOf(path, specifier));
+  }
+  return [...loaded];
+}
 
 function folderOf(path: string): string {
   return /^src\/(programs\/\w+)\//.exec(path)?.[1] ?? directoryOf(path);
@@ -55,7 +88,7 @@ function folderOf(path: string): string {
 
 /** Checks an import by the portable code in `programs/`. The code in a `node/` folder connects the layers. */
 export function advisePrograms(path: string, target: string, typeOnly: boolean): string | null {
-  if (directoryOf(path) !== 'programs' || layerOf(path) !== 'portable') return null;
+  if (!isInPrograms(path) || ENTRIES.includes(path) || layerOf(path) !== 'portable') return null;
   const [from, to] = [folderOf(path), folderOf(target)];
   const layer = layers[from];
   if (layer === undefined) return `give the folder '${from}' a row in test/tidy/programs.ts`;

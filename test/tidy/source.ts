@@ -20,12 +20,12 @@ export function formatFindings(findings: readonly Finding[]): string {
   return findings.map(({ path, line, advice }) => `${path}:${line}: ${advice}`).join('\n');
 }
 
-/** Reads every TypeScript file under src/. */
-export function readSources(): readonly Source[] {
+/** Reads every TypeScript file in a top-level directory. */
+export function readSources(directory = 'src'): readonly Source[] {
   const root = fileURLToPath(new URL('../../', import.meta.url));
-  return readdirSync(`${root}src`, { recursive: true, encoding: 'utf8' })
-    .map((name) => `src/${name.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith('.ts'))
+  return readdirSync(root + directory, { recursive: true, encoding: 'utf8' })
+    .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
+    .filter((path) => /\.tsx?$/.test(path))
     .sort()
     .map((path) => ({ path, text: readFileSync(root + path, 'utf8') }));
 }
@@ -42,7 +42,44 @@ export function directoryOf(path: string): string {
 /** Returns where a file may run: anywhere, only in Node, or only in the command line. */
 export function layerOf(path: string): 'portable' | 'node' | 'cli' {
   if (/^src\/(cli|cli-kit|features\/\w+\/cli)\//.test(path)) return 'cli';
+  if (/^src\/programs\/node\.[jt]s$/.test(path)) return 'node';
   return /^src\/(environment|platform|entries|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
+}
+
+interface Import {
+  readonly specifier: string;
+  readonly typeOnly: boolean;
+  /** Whether the module is loaded whenever its importer is. */
+  readonly isEager: boolean;
+  readonly line: number;
+}
+
+export function importsOf(text: string): readonly Import[] {
+  const code = blank(text, { strings: 'keep' });
+  // Match static imports and re-exports, and then `import('…')` as an expression or a type.
+  const statement = /^\s*(?:import|export)\s(type\s)?(?:[^'";]*\sfrom\s)?\s*'([^']+)'/gm;
+  const call = /\bimport\(\s*'([^']+)'\s*\)(\.\w)?/g;
+  const augmentation = /^declare module '(\.[^']+)'/gm;
+  return [
+    ...[...code.matchAll(augmentation)].map((match) => ({
+      specifier: match[1]!,
+      typeOnly: true,
+      isEager: false,
+      line: lineAt(text, match.index),
+    })),
+    ...[...code.matchAll(statement)].map((match) => ({
+      specifier: match[2]!,
+      typeOnly: match[1] !== undefined,
+      isEager: match[1] === undefined,
+      line: lineAt(text, match.index + match[0].length),
+    })),
+    ...[...code.matchAll(call)].map((match) => ({
+      specifier: match[1]!,
+      typeOnly: match[2] !== undefined && !code.slice(0, match.index).trimEnd().endsWith('await'),
+      isEager: false,
+      line: lineAt(text, match.index),
+    })),
+  ];
 }
 
 export function lineAt(text: string, offset: number): number {

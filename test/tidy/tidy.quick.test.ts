@@ -10,6 +10,7 @@ import { checkBans, checkLength, checkModuleState, checkNodeImports } from './ba
 import { checkImports, checkPluginKinds, isBelow, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
 import { checkPhrases } from './phrases.js';
+import { checkProgramEntries, ENTRIES, loadedWith } from './programs.js';
 import { checkQuantities } from './quantities.js';
 import { blank, directoryOf, type Finding, formatFindings, readSources, type Source } from './source.js';
 import { checkVerbs } from './verbs.js';
@@ -145,6 +146,8 @@ describe('the import table', () => {
     ['src/programs/servers/a.ts', "import type { Run } from '../../runner/run.js';"],
     ['src/programs/servers/a.ts', "import { GapWatch } from '../checks/gaps.js';"],
     ['src/programs/native/a.ts', "import { wasmPrograms } from '../wasm/index.js';"],
+    ['src/programs/index.ts', "export { launcher } from './external/node/launcher.js';"],
+    ['src/jobs/a.ts', "import { programsOf } from '../programs/node.js';"],
     ['src/programs/attic/a.ts', "import { Node } from '../../sim/node.js';"],
     ['src/sim/a.ts', "import {\n  one,\n  two,\n} from '../runner/run.js';"],
   ])('rejects %s: %s', (path, text) => {
@@ -285,6 +288,42 @@ describe('the rule about the kinds of host', () => {
     ['src/programs/plugins/a.ts', 'if (protocol.runsPrograms) return;', 0],
   ])('in %s: %s has %i findings', (path, text, count) => {
     expect(checkPluginKinds({ path, text })).toHaveLength(count);
+  });
+});
+
+describe('the entries of programs/', () => {
+  it('are the only files of programs/ that the other sources and the pages import', () => {
+    const pages = readSources('web');
+    expect(pages.length).toBeGreaterThan(20);
+    expect(formatFindings([...sources, ...pages].flatMap(checkProgramEntries))).toBe('');
+  });
+
+  it('load the plugins, but no host, compiler or list of all protocols', () => {
+    const loaded = loadedWith(ENTRIES, sources);
+    const heavy = /\/(native\/kernel\/|wasm\/instance\.|node\/launcher\.|build-tools\.|protocols\/registry\.)/;
+    expect(loaded).toContain('src/programs/plugins/server.ts');
+    expect(loaded.filter((path) => heavy.test(path))).toEqual([]);
+  });
+
+  it.each([
+    ['src/cli/a.ts', "import { READY } from '../programs/servers/options.js';"],
+    ['src/cli/a.ts', "import { withPlugins } from '../programs/plugins/index.js';"],
+    ['src/jobs/a.ts', "import type { Storage } from '../programs/os/fs/storage.js';"],
+    ['src/platform/a.ts', "const host = await import('../programs/async/node/load.js');"],
+    ['web/player/a.tsx', "export { textOf } from '../../src/programs/os/data.js';"],
+    ['src/programs/os/a.ts', "import { READY } from '../index.js';"],
+  ])('forbid %s: %s', (path, text) => {
+    expect(lines(checkProgramEntries, path, text)).toEqual([1]);
+  });
+
+  it.each([
+    ['src/cli/a.ts', "import { READY } from '../programs/index.js';"],
+    ['src/platform/a.ts', "import { programsOf } from '../programs/node.js';"],
+    ['web/player/a.tsx', "import type { Storage } from '../../src/programs/index.js';"],
+    ['src/programs/wasm/a.ts', "import { programs } from '../external/index.js';"],
+    ['src/jobs/a.ts', "import { FileWatch } from './programs/exports.js';"],
+  ])('allow %s: %s', (path, text) => {
+    expect(lines(checkProgramEntries, path, text)).toEqual([]);
   });
 });
 

@@ -7,7 +7,7 @@ import { isLatency, LATENCY } from '../../metrics/availability/operation-latency
 import { expressedElsewhere, isInexact, synonymOf } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
-import { SYSTEM_FILE } from '../../programs/systems/node/folders.js';
+import { SYSTEM_FILE, systemCallReference } from '../../programs/node.js';
 import { raft } from '../../protocols/consensus/raft/index.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
@@ -75,7 +75,7 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
     })),
   ];
   const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
-  const calls = SYSTEM_CALLS.test(name) ? [{ ...(await import('../system-calls.js')).systemCallEntry(), name }] : [];
+  const calls = SYSTEM_CALLS.test(name) ? [await systemCallEntry(name)] : [];
   const index = { entries, fields, others: [...syntax, ...reportEntries(), ...calls] };
   // A line of a report begins with the name of what it shows. Its numbers or its colon tell it from a mistyped name.
   const [, heading = ''] = /^\W*([\w.-]+)(?::| .*\d| {2})/.exec(name.toLowerCase()) ?? [];
@@ -147,4 +147,8 @@ function formatEntry(entry: Named, painter: Painter, columns: number): string {
   ];
   if (entry.source) parts.push(`  ${painter.accent('Source')}\n${paragraph(entry.source, columns, 4)}`);
   return parts.join('\n\n');
+}
+
+async function systemCallEntry(name: string): Promise<Named> {
+  return { name, kind: 'reference', protocols: [], source: null, ...(await systemCallReference()) };
 }

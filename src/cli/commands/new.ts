@@ -8,13 +8,15 @@ import { packageRoot } from '../../environment/package-root.js';
 import { writeNewFile } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
-import { startsNone } from '../../programs/external/child.js';
-import { programs } from '../../programs/external/index.js';
-import { problemWithPlatform as problemWithExternalPrograms } from '../../programs/external/node/programs.js';
-import { problemWithPlatform as problemWithNativePrograms } from '../../programs/native/node/native-programs.js';
-import { withOwnPlugin } from '../../programs/plugins/index.js';
-import type { SystemDefinition } from '../../programs/systems/definition.js';
-import { bundledFolder, bundledSystems, readSystemFolder } from '../../programs/systems/node/folders.js';
+import type { SystemDefinition } from '../../programs/index.js';
+import { unstartedPrograms, withOwnPlugin } from '../../programs/index.js';
+import {
+  bundledFolder,
+  bundledSystems,
+  problemWithExternalPrograms,
+  problemWithNativePrograms,
+  readSystemFolder,
+} from '../../programs/node.js';
 import { quoted } from '../../report/index.js';
 import { hasWindowsShell, invocation } from '../../text/commands.js';
 import { nearest } from '../../text/nearest.js';
@@ -109,7 +111,7 @@ function newProgram(name: string, language: string, directory: string): ExitCode
           /^scenario: .*/,
           `scenario: ${name}`,
         )
-      : starterScenario(name, withOwnPlugin(programs(startsNone)), chosen.run, editorSchema(scenario));
+      : starterScenario(name, withOwnPlugin(unstartedPrograms()), chosen.run, editorSchema(scenario));
   writeNewFile(scenario, starter);
   if (chosen !== TYPESCRIPT) warnOfPlatform(problemWithExternalPrograms());
   const steps = [

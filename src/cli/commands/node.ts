@@ -3,9 +3,8 @@ import { warn } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadSource } from '../../platform/load/load.js';
 import { parseOverride } from '../../platform/load/parse-override.js';
-import { startsNone } from '../../programs/external/child.js';
-import { programs } from '../../programs/external/index.js';
-import { StdioNode } from '../../programs/external/node/stdio-node.js';
+import { unstartedPrograms } from '../../programs/index.js';
+import { StdioNode } from '../../programs/node.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { nearest } from '../../text/nearest.js';
 import { workloads } from '../../workloads/registry.js';
@@ -41,7 +40,7 @@ export async function nodeCommand({ protocol, workload, set = [] }: NodeOptions)
 
 /** Returns the Maelstrom workload with this name, if the protocol supports its data model. */
 function servedWorkload(name: string, protocol: ProtocolDefinition): WorkloadDefinition {
-  const known = workloads.filter((each) => programs(startsNone).workloads.includes(each.name));
+  const known = workloads.filter((each) => unstartedPrograms().workloads.includes(each.name));
   const models = workloads.filter((each) => protocol.workloads.includes(each.name)).map(({ model }) => model.name);
   const served = known.filter(({ model }) => models.includes(model.name));
   const chosen = served.find((each) => each.name === name);

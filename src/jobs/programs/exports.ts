@@ -1,7 +1,6 @@
 /** Lists the files that `replay --export` and `replay --core` write. */
 
-import { textOf } from '../../programs/os/data.js';
-import { type FileImage, type Image, PAGE_BYTES } from '../../programs/os/fs/image.js';
+import { type FileImage, type Image, PAGE_BYTES, textOf } from '../../programs/index.js';
 import type { Core, Export } from '../../report/results/inspection.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Listener } from '../../sim/listening/listener.js';

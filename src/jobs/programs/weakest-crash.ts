@@ -3,7 +3,7 @@ import { faultNamed } from '../../faults/traits.js';
 import { crash, restart } from '../../faults/verbs/crash.js';
 import { kill } from '../../faults/verbs/terminate.js';
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../../programs/index.js';
 import { fileRecordOf } from '../../report/processes/file-records.js';
 import type { WeakestCrash } from '../../report/results/shrinking.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';

@@ -1,4 +1,4 @@
-import type { Storage } from '../../programs/os/fs/storage.js';
+import type { Storage } from '../../programs/index.js';
 import {
   type FileWindow,
   fileOperationOf,

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { PROGRAM_FIELDS } from '../../programs/scenario/fields.js';
+import { PROGRAM_FIELDS } from '../../programs/index.js';
 import type { Document } from '../../scenario/text/document.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { dataOf, sourceOf } from '../../scenario/text/tree.js';

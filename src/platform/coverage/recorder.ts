@@ -8,9 +8,8 @@ import type { AnyNode } from 'acorn';
 import { convert, type Options } from 'ast-v8-to-istanbul';
 import { loadParser } from '../../environment/build-tools.js';
 import { packageRoot } from '../../environment/package-root.js';
-import type { Bundle } from '../../programs/async/node/bundle.js';
-import { bundleCoverage } from '../../programs/async/node/bundle-coverage.js';
-import { PROGRAM_SCRIPT } from '../../programs/async/port.js';
+import type { Bundle } from '../../programs/node.js';
+import { bundleCoverage, PROGRAM_SCRIPT } from '../../programs/node.js';
 import { probing } from '../../scenario/periods/probe.js';
 import type { Counted } from './counts.js';
 

@@ -1,7 +1,7 @@
 // This module imports nothing from Node, because the player also writes artifacts.
 
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
-import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../programs/shared/binaries.js';
+import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../programs/index.js';
 import type { RunResult } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { buildIdentity, hashOf } from '../../environment/build-identity.js';
 import { isFile } from '../../environment/files.js';
 import type { Subject } from '../../jobs/subject.js';
-import { binariesOf } from '../../programs/shared/binaries.js';
+import { binariesOf } from '../../programs/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { programHomeOf } from '../load/program-home.js';

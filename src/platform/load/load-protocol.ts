@@ -2,7 +2,8 @@ import { dirname, resolve } from 'node:path';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import { suggestName } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
-import { definesPrograms } from '../../programs/scenario/named-programs.js';
+import { definesPrograms } from '../../programs/index.js';
+import { loadPlugins } from '../../programs/node.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { protocols } from '../../protocols/registry.js';
 import { isProtocolFile } from '../../scenario/registry.js';
@@ -31,9 +32,7 @@ async function load(path: string, scenario: string): Promise<ProtocolDefinition>
   hideSecretsBeside([scenario, resolve(dirname(scenario), path)]);
   try {
     const definition = await loadCustomProtocol(path, scenario);
-    return definesPrograms(definition)
-      ? (await import('../../programs/plugins/index.js')).withOwnPlugin(definition)
-      : definition;
+    return definesPrograms(definition) ? (await loadPlugins()).withOwnPlugin(definition) : definition;
   } catch (error) {
     if (error instanceof CustomProtocolError) throw new UsageError(error.message);
     throw error;

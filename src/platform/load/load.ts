@@ -4,13 +4,8 @@ import { CustomProtocolError } from '../../environment/custom-protocol-error.js'
 import { declareInputs, isGuardingInputs } from '../../environment/input-guard.js';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import {
-  asyncProgramsOf,
-  definesPrograms,
-  mayRunPrograms,
-  programDirectoryOf,
-} from '../../programs/scenario/named-programs.js';
-import type { Servers } from '../../programs/servers/node/servers.js';
+import { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } from '../../programs/index.js';
+import { linkPrograms, loadPlugins, loadWithoutDefinition, programsOf, type Servers } from '../../programs/node.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { registryWith } from '../../protocols/registry-with.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
@@ -63,14 +58,11 @@ export async function loadSource(
   const customPath = customProtocolPath(source, changes.overrides);
   const customFile = customPath === null ? undefined : await aroundProtocol(file, customPath);
   const programs = namesExecutables(source, changes.overrides)
-    ? (await import('../../programs/external/node/programs.js')).programsOf(
-        programHomeOf(source, changes),
-        changes.searchPath,
-      )
+    ? await programsOf(programHomeOf(source, changes), changes.searchPath)
     : undefined;
   const read = async (protocols: readonly ProtocolDefinition[], needsPlugins: boolean) => {
     const plain = registryWith(protocols, custom ?? undefined, customFile, programs);
-    const registry = needsPlugins ? (await import('../../programs/plugins/index.js')).withPlugins(plain) : plain;
+    const registry = needsPlugins ? (await loadPlugins()).withPlugins(plain) : plain;
     // Nothing would protect this thread from a handler that hangs. See `loadWithPeriods`.
     return loadScenarios({ ...source, registry, probedPeriods: {}, ...changes });
   };
@@ -198,14 +190,10 @@ async function customProtocol(
   if (path === null && programs === null) return null;
   const loader = await import('./custom-protocol.js');
   try {
-    if (path === null)
-      return await (await import('../../programs/async/node/load.js')).loadWithoutDefinition(programs!, file);
+    if (path === null) return await loadWithoutDefinition(programs!, file);
     const definition = await loader.loadCustomProtocol(path, file);
     if (definition.asyncPrograms !== undefined) {
-      await (await import('../../programs/async/node/load.js')).linkPrograms(
-        definition.asyncPrograms,
-        resolve(dirname(file), path),
-      );
+      await linkPrograms(definition.asyncPrograms, resolve(dirname(file), path));
     }
     return definition;
   } catch (error) {

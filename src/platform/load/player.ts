@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { packageRoot } from '../../environment/package-root.js';
 import { UsageError } from '../../options/usage-error.js';
-import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
+import { asyncProgramsOf } from '../../programs/index.js';
+import { carriedPrograms } from '../../programs/node.js';
 import type { CarriedModules } from '../../report/page/opening.js';
 import type { Source } from '../../report/page/sweep-page.js';
 import type { PlayerAssets } from '../../report/reporters/reporter.js';
@@ -33,13 +34,13 @@ export async function carriedProtocol(
   const path = customProtocolPath(source, overrides);
   if (path === null) {
     const programs = asyncProgramsOf(source, overrides);
-    return programs && (await import('../../programs/async/node/load.js')).carriedPrograms(programs, file, null);
+    return programs && carriedPrograms(programs, file, null);
   }
   const definition = resolve(dirname(file), path);
   const modules = await (await import('./page-modules.js')).carriedModules(definition);
   const { asyncPrograms } = await (await import('./custom-protocol.js')).loadCustomProtocol(path, file);
   if (asyncPrograms === undefined) return modules;
-  return (await import('../../programs/async/node/load.js')).carriedPrograms(asyncPrograms, definition, modules);
+  return carriedPrograms(asyncPrograms, definition, modules);
 }
 
 /**

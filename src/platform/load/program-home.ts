@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
-import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
+import { programDirectoryOf } from '../../programs/index.js';
 
 /** Returns the directory in which the paths of a scenario's `protocol` start. */
 export function programHomeOf(source: ScenarioSource, { overrides }: Pick<Changes, 'overrides'>): string {

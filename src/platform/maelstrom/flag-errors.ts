@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isNode, isScalar, LineCounter, parseDocument, visit } from 'yaml';
 import { UsageError } from '../../options/usage-error.js';
-import { problemWithPath } from '../../programs/external/node/programs.js';
+import { problemWithPath } from '../../programs/node.js';
 import type { Problem } from '../../scenario/text/problem.js';
 import { loadSource, type ScenarioSource } from '../load/load.js';
 
@@ -28,14 +28,14 @@ const flagsByField: Readonly<Record<string, string>> = {
  *
  * @throws UsageError if the program cannot run
  */
-export function checkBinary(path: string): void {
+export async function checkBinary(path: string): Promise<void> {
   if (!existsSync(path)) {
     throw new UsageError(
       `--bin names ${resolve(path)}, which does not exist.`,
       'Give the path of an executable, a .wasm file or a Go package directory.',
     );
   }
-  const problem = problemWithPath(path);
+  const problem = await problemWithPath(path);
   if (problem !== null) throw new UsageError(`--bin ${problem}`);
 }
 

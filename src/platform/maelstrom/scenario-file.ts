@@ -6,7 +6,7 @@ import { forwardSlashes } from '../../environment/files.js';
 import { packageRoot } from '../../environment/package-root.js';
 import { makeDirectory, writeFileAtomically } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
-import { runsAsWebAssembly } from '../../programs/wasm/node/modules.js';
+import { runsAsWebAssembly } from '../../programs/node.js';
 import { writeDocument } from '../../scenario/text/document.js';
 import { InvalidScenarioError } from '../load/select.js';
 import { checkBinary, errorInFlags } from './flag-errors.js';
@@ -56,7 +56,7 @@ export async function withScenarioFile<Result>(
   directory: string,
   run: (file: string) => Promise<{ readonly result: Result; readonly hasPassed: boolean }>,
 ): Promise<Result> {
-  checkBinary(binary.path);
+  await checkBinary(binary.path);
   const text = scenarioText(fields, binary, directory);
   // The digest keeps different tests that run at the same time from overwriting each other's file.
   const file = join(

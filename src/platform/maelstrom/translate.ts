@@ -2,7 +2,7 @@ import { levels, sessionLevels } from '../../checkers/transactions/levels.js';
 import { partition } from '../../faults/verbs/cuts.js';
 import { maelstromNames as metrics } from '../../metrics/protocol/maelstrom.js';
 import { UsageError } from '../../options/usage-error.js';
-import { topologies } from '../../programs/external/topologies.js';
+import { topologies } from '../../programs/index.js';
 import { nearest } from '../../text/nearest.js';
 import { asSeconds } from '../../text/written-durations.js';
 import { generators } from '../../workloads/maelstrom/generators.js';

@@ -4,7 +4,7 @@ import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
+import { asyncProgramsOf } from '../../programs/index.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { customProtocolPath } from '../../scenario/load.js';

@@ -1,5 +1,4 @@
-import { mayRunPrograms } from '../../programs/scenario/named-programs.js';
-import { programWords } from '../../programs/scenario/program-words.js';
+import { mayRunPrograms, programWords } from '../../programs/index.js';
 import { type Override, protocolField, rootField } from '../../scenario/load.js';
 import { type ScenarioText, textsOf } from '../../scenario/text/scenario-text.js';
 import { type Tree, textOf } from '../../scenario/text/tree.js';

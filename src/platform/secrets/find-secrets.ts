@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { ScenarioSource } from '../../jobs/subject.js';
-import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
+import { programDirectoryOf } from '../../programs/index.js';
 import type { Override } from '../../scenario/load.js';
 import { textsOf } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';

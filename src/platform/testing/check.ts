@@ -1,5 +1,5 @@
 // The public types include the fields that this module adds to them.
-import '../../programs/scenario/support.js';
+import '../../programs/index.js';
 
 import { projectCommand } from '../../environment/invocation.js';
 import { reloadProtocols, userCode } from '../../environment/load-settings.js';

@@ -1,5 +1,5 @@
 import { it } from 'node:test';
-import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
+import type { SimulationBody, SimulationSetup } from '../../programs/index.js';
 import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
 export type {
@@ -7,7 +7,7 @@ export type {
   Simulated,
   SimulationBody,
   SimulationSetup,
-} from '../../programs/async/guest/modules/testing/api.js';
+} from '../../programs/index.js';
 
 /** Defines a test of `node:test` that runs its hosts and its body as simulated nodes, once per seed. */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {

@@ -1,9 +1,7 @@
 // The export `splitbrain/postgres`. In a simulated process, the bundler substitutes the server for this module.
-import type { AsyncNode } from '../../programs/async/guest/api.js';
-import type { PostgresOptions } from '../../programs/async/postgres-options.js';
+import type { AsyncNode, PostgresOptions } from '../../programs/index.js';
 
-export type { AsyncNode } from '../../programs/async/guest/api.js';
-export type { PostgresOptions } from '../../programs/async/postgres-options.js';
+export type { AsyncNode, PostgresOptions } from '../../programs/index.js';
 
 /**
  * Returns the main function of a PostgreSQL server. The project must have `@electric-sql/pglite` installed.

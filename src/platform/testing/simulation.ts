@@ -1,6 +1,6 @@
 import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/async/guest/modules/testing/api.js';
+import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/index.js';
 import { check, ScenarioError } from './check.js';
 import { leaveToRemarks, printRemarks } from './remarks.js';
 

@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
-import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
+import type { SimulationBody, SimulationSetup } from '../../programs/index.js';
 import { skipText } from '../../report/skipped.js';
 import type { Diagnostic } from '../../runner/result.js';
 import { parseChanges } from '../load/changes.js';
@@ -15,7 +15,7 @@ export type {
   Simulated,
   SimulationBody,
   SimulationSetup,
-} from '../../programs/async/guest/modules/testing/api.js';
+} from '../../programs/index.js';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {

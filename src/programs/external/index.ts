@@ -4,7 +4,7 @@ import { defineProtocol } from '../../protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Reconfigure } from '../../sim/membership.js';
 import { checksOfReports } from '../shared/observations/library-programs.js';
-import type { Launch } from './child.js';
+import { type Launch, startsNone } from './child.js';
 import { conventionOptions } from './conventions.js';
 import { ExternalNode } from './external-node.js';
 import { Requests } from './requests.js';
@@ -64,4 +64,9 @@ export function programs(launch: Launch): ProtocolDefinition {
       'echo',
     ],
   });
+}
+
+/** The same protocol for validation, references and pages, where no program starts. */
+export function unstartedPrograms(): ProtocolDefinition {
+  return programs(startsNone);
 }

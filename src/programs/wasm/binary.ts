@@ -6,6 +6,8 @@ export interface Section {
   readonly content: Uint8Array;
 }
 
+export const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
+
 export const OP = {
   unreachable: 0x00,
   block: 0x02,
@@ -111,4 +113,8 @@ export function concat(pieces: readonly ArrayLike<number>[]): Uint8Array {
     at += piece.length;
   }
   return bytes;
+}
+
+export function isWebAssembly(bytes: Uint8Array): boolean {
+  return new Reader(bytes).skip(...HEADER.slice(0, 4));
 }

@@ -6,7 +6,7 @@
  * resume, the host calls Go's wrapper of that system call again, and then the outermost loop. These functions are
  * private to the Go runtime, so they are looked up in the name section and exported here.
  */
-import { concat, encodeNumber, NO_RESULT, OP, Reader, type Section, SP } from './binary.js';
+import { concat, encodeNumber, HEADER, isWebAssembly, NO_RESULT, OP, Reader, type Section, SP } from './binary.js';
 import { engine } from './engine.js';
 import { withDirectJumps } from './jumps.js';
 import { LIMITS } from './limits.js';
@@ -55,7 +55,6 @@ export interface GoModule {
 /** The message completes a sentence whose subject is the file. */
 export class UnsupportedModule extends Error {}
 
-const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 const SECTION = { custom: 0, imports: 2, memory: 5, globals: 6, exports: 7, code: 10 } as const;
 const [FUNCTION, GLOBAL] = [0, 3];
 const FUNCTION_NAMES = 1;
@@ -73,10 +72,6 @@ const EMPTY_BODY = [0, OP.globalGet, SP, OP.const, 8, OP.add, OP.globalSet, SP, 
 const LISTENERS = ['net.__ListenConfig_.Listen', 'net.ListenTCP', 'net.__ListenConfig_.ListenPacket', 'net.ListenUDP'];
 
 const BUILD = 'GOOS=wasip1 GOARCH=wasm go build';
-
-export function isWebAssembly(bytes: Uint8Array): boolean {
-  return new Reader(bytes).skip(...HEADER.slice(0, 4));
-}
 
 /** @throws UnsupportedModule if the bytes are not a Go program for wasip1 */
 export function compileGo(bytes: Uint8Array): GoModule {

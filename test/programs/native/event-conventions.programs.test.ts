@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { problemWithPlatform } from '../../../src/programs/native/node/native-programs.js';
+import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.js';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 
 const scenario = `scenario: a
@@ -26,7 +26,7 @@ function run(lines: string) {
   return { text: (stdout + stderr).replace(/\s+/g, ' '), directory };
 }
 
-describe.runIf(problemWithPlatform() === null)('the events file', () => {
+describe.runIf(problemWithNativePrograms() === null)('the events file', () => {
   it("accepts Jepsen's records, and an SDK's event with any name", () => {
     const others = '{"process":"nemesis","type":"info","f":"start"}\r\n{"value":{"x":1}}\n';
     const updates = update('write', '1', 'OK') + update('cas', '[1,2]') + update('cas', '[1,3]', 'fail');

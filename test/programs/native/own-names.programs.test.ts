@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { problemWithPlatform } from '../../../src/programs/native/node/native-programs.js';
+import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.js';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 
 const NAMES = ['after', 'bin', 'events', 'restart', 'restartDelay', 'find', 'mayStop', 'observe', 'repeatEvery'];
@@ -18,7 +18,7 @@ recovery: 1s
 guarantees: [{ checks: [], about: Nothing., source: None }]
 `;
 
-describe.runIf(problemWithPlatform() === null)("a system's setting with the name of a later field", () => {
+describe.runIf(problemWithNativePrograms() === null)("a system's setting with the name of a later field", () => {
   it.each([
     ['beside the system', `protocol: { system: ./queue, ${each('always')} }`],
     ['in a role', `protocol: { run: { queue: { system: ./queue, ${each('always')} } } }`],
@@ -31,7 +31,7 @@ describe.runIf(problemWithPlatform() === null)("a system's setting with the name
   });
 });
 
-it.runIf(problemWithPlatform() === null)("leaves a program's own observations to the program", () => {
+it.runIf(problemWithNativePrograms() === null)("leaves a program's own observations to the program", () => {
   const program = `export default (node) => {
     for (const kind of ['paxos:vote', 'paxos:learn', 'transaction:decided']) node.observe({ kind, mine: node.name });
     node.observe({ kind: 'paxos:vote', ballot: 1, value: node.name });

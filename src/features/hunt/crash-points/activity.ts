@@ -1,8 +1,6 @@
 import { storageOf } from '../../../jobs/programs/windows.js';
-import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
-import type { RegularFile } from '../../../programs/os/fs/inodes.js';
-import type { Storage, Sync } from '../../../programs/os/fs/storage.js';
-import { READY } from '../../../programs/servers/options.js';
+import type { ByteRange, RegularFile, Storage, Sync } from '../../../programs/index.js';
+import { READY } from '../../../programs/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
 import type { Listener } from '../../../sim/listening/listener.js';

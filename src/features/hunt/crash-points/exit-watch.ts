@@ -1,4 +1,4 @@
-import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
+import type { ScratchFiles } from '../../../programs/index.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';

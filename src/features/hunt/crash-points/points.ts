@@ -1,5 +1,5 @@
 import { eventOf, isChangeOf } from '../../../faults/trigger-watch.js';
-import { tearingPointOf } from '../../../programs/os/fs/file-crash.js';
+import { tearingPointOf } from '../../../programs/index.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Activity, FileOperation } from './activity.js';

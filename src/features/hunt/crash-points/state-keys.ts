@@ -1,5 +1,5 @@
 import { storageOf } from '../../../jobs/programs/windows.js';
-import { Fingerprints, type ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
+import { Fingerprints, type ScratchFiles } from '../../../programs/index.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';

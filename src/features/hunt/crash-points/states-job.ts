@@ -2,7 +2,7 @@
 
 import type { Job } from '../../../jobs/job.js';
 import { storageOf } from '../../../jobs/programs/windows.js';
-import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
+import type { ScratchFiles } from '../../../programs/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Simulation } from '../../../sim/simulation.js';

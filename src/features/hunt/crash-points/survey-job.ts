@@ -2,7 +2,7 @@ import { nothingLost } from '../../../checkers/nothing-lost.js';
 import type { Job } from '../../../jobs/job.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
-import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
+import type { ScratchFiles } from '../../../programs/index.js';
 import { withCommas } from '../../../report/terminal/text.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';

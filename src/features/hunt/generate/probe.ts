@@ -2,7 +2,7 @@ import { CONTENDING_ROLES } from '../../../checkers/liveness/one-leader.js';
 import { currentLeader } from '../../../faults/targets.js';
 import type { Job } from '../../../jobs/job.js';
 import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import { isReported } from '../../../programs/shared/observations/kinds.js';
+import { isReported } from '../../../programs/index.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
 import { outageRuleOf } from '../../../runner/recording/outage-rule.js';
 import { replicasOf } from '../../../runner/replicas.js';

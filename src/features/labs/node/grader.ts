@@ -6,7 +6,7 @@
 import { allowEngineFlags } from '../../../environment/engine.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { InvalidScenarioError } from '../../../platform/load/select.js';
-import { resetResponseTimeout } from '../../../programs/external/node/launcher.js';
+import { resetResponseTimeout } from '../../../programs/node.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest } from './messages.js';
 import { shortTimerWatch } from './slips.js';
@@ -37,7 +37,7 @@ async function gradeScenario(submission: Submission, request: GraderRequest): Pr
       outcome: { reason: `The submission does not load: ${problem}`, isUnloadable: true },
     });
   }
-  resetResponseTimeout();
+  await resetResponseTimeout();
   for (const trial of trials) if (!(await runSeeds({ submission, trial, send }, seeds))) return;
   const skipped = new Map<string, string>();
   const onSkip = (search: string, reason: string) => void skipped.set(search, reason);

@@ -7,8 +7,10 @@ import type { Programs } from '../../../scenario/registry.js';
 import { Servers } from '../../servers/node/servers.js';
 import { registerBinaries } from '../../shared/binaries.js';
 import { ProgramError } from '../../shared/errors.js';
+import { problemWithExternalPrograms } from '../../shared/node/platforms.js';
 import { wasmPrograms } from '../../wasm/index.js';
-import { type LoadedModule, loadModule, runsAsWebAssembly } from '../../wasm/node/modules.js';
+import { type LoadedModule, loadModule } from '../../wasm/node/modules.js';
+import { runsAsWebAssembly } from '../../wasm/node/recognise.js';
 import type { Launch } from '../child.js';
 import { programs } from '../index.js';
 import { launcher } from './launcher.js';
@@ -46,7 +48,7 @@ export function programsOf(directory: string, searchPath?: string): Programs & {
       const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
       if (!isPath || !runsAsWebAssembly(path)) {
         hasNative = true;
-        return problemWithPlatform() ?? problemWith(file, directory);
+        return problemWithExternalPrograms() ?? problemWith(file, directory);
       }
       const module = loadModule(path, build);
       if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
@@ -58,14 +60,10 @@ export function programsOf(directory: string, searchPath?: string): Programs & {
 
 /** Returns the reason why a file or directory that was named on the command line cannot run as a node, or null. */
 export function problemWithPath(path: string): string | null {
-  if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
+  if (!runsAsWebAssembly(resolve(path)))
+    return problemWithExternalPrograms() ?? problemWithFile(path, resolve(path), false);
   const module = loadModule(resolve(path), 'maelstrom');
   return typeof module === 'string' ? `${path} ${module}` : null;
-}
-
-export function problemWithPlatform(): string | null {
-  if (process.platform !== 'win32') return null;
-  return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
 }
 
 function problemWith(file: string, directory: string): string | null {

@@ -3,15 +3,6 @@ import { accessSync, closeSync, constants, openSync, readSync, realpathSync, sta
 import { dirname, join, resolve } from 'node:path';
 import { allSearchDirectories, InstalledSoftware, searchDirectories } from './installed-software.js';
 
-/** Returns the reason why this kind of machine cannot run native programs, or null. */
-export function problemWithPlatform(): string | null {
-  if (process.platform === 'linux' && process.arch === 'x64') return null;
-  return (
-    'native programs run only on x86-64 Linux. Use a remote machine or a CI job of that kind, or WSL 2 on an x86-64 PC. ' +
-    'On Apple Silicon, a container is not enough: the virtual machine must emulate a whole x86-64 computer, as qemu-system-x86_64 does'
-  );
-}
-
 /** Whether a file is an ELF executable or a script with `#!`. */
 export function isProgram(path: string): boolean {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false;

@@ -7,11 +7,12 @@ import { defineAsync, sourceWithoutFile } from '../../async/define.js';
 import { programsByNode } from '../../async/node/inputs.js';
 import { readDirectoryImage } from '../../native/node/directory-image.js';
 import { processorModel, softwareByNode } from '../../native/node/installed-software.js';
-import { isExecutable, NativePrograms, problemWithPlatform } from '../../native/node/native-programs.js';
+import { isExecutable, NativePrograms } from '../../native/node/native-programs.js';
 import { cachedPreparation } from '../../native/node/preparations.js';
 import type { DirectoryImage } from '../../os/fs/image.js';
 import type { ServerSupport } from '../../scenario/support.js';
 import { type NativeRecord, registerBinaries } from '../../shared/binaries.js';
+import { problemWithNativePrograms } from '../../shared/node/platforms.js';
 import { Systems } from '../../systems/node/systems.js';
 import { digestOf } from '../../wasm/node/go-build.js';
 import { isGoPackage } from '../../wasm/node/go-sources.js';
@@ -130,7 +131,7 @@ export class Servers implements ServerSupport {
   private addExecutable(program: string, target: GoTarget | undefined, path: string): string | null {
     if (this.serverOf(program, target) !== undefined) return null;
     const problem =
-      problemWithPlatform() ?? (isExecutable(path) ? null : `it is not executable. Run chmod +x ${program}`);
+      problemWithNativePrograms() ?? (isExecutable(path) ? null : `it is not executable. Run chmod +x ${program}`);
     if (problem !== null) return `${program} cannot run, because ${problem}`;
     const binary = readFileSync(path);
     const hasSdk = binary.includes(SDK_VARIABLE);
@@ -139,7 +140,7 @@ export class Servers implements ServerSupport {
 
   private addPackage(program: string, target: GoTarget | undefined, source: GoPackage): string | null {
     const subject = program === '.' ? 'this directory' : program;
-    const problem = target === 'native' ? problemWithPlatform() : null;
+    const problem = target === 'native' ? problemWithNativePrograms() : null;
     if (problem !== null) return `${subject} cannot run, because ${problem}`;
     const built = loadServer(source, target);
     if (typeof built === 'string') return `${subject} ${built}`;

@@ -6,12 +6,8 @@ import { readProperties } from '../../../environment/properties-file.js';
 import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
-import {
-  isExecutable,
-  isProgram,
-  type NativePrograms,
-  problemWithPlatform,
-} from '../../native/node/native-programs.js';
+import { isExecutable, isProgram, type NativePrograms } from '../../native/node/native-programs.js';
+import { problemWithNativePrograms } from '../../shared/node/platforms.js';
 import { configText } from '../config-text.js';
 import type { ConfigDefinition } from '../definition.js';
 import type { InstalledSystem, Refusal, SystemSupport } from '../support.js';
@@ -56,7 +52,7 @@ export class Systems implements SystemSupport {
     const folder = isOwn ? resolve(this.directory, given) : bundledFolder(given);
     const name = basename(folder);
     const definition = readSystemFolder(folder, given);
-    const problem = problemWithPlatform();
+    const problem = problemWithNativePrograms();
     if (problem !== null) throw new UsageError(`${name} cannot run, because ${problem}`);
     const preferred = bin === undefined ? [] : [resolve(this.directory, bin)];
     const names = Object.keys(definition.programs);

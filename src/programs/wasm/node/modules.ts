@@ -1,11 +1,11 @@
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { tuneWebAssembly } from '../../../environment/engine.js';
 import { userCode } from '../../../environment/load-settings.js';
 import type { GoBuild } from '../../../protocols/kit/definition.js';
-import { problemWithPlatform } from '../../native/node/native-programs.js';
 import type { GoTarget } from '../../servers/options.js';
-import { compileGo, isWebAssembly, UnsupportedModule } from '../go-module.js';
+import { problemWithNativePrograms } from '../../shared/node/platforms.js';
+import { compileGo, UnsupportedModule } from '../go-module.js';
 import { InstancePool } from '../instance.js';
 import { buildGoPackage, digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
@@ -29,21 +29,6 @@ type Loaded = LoadedModule | LoadedExecutable;
 
 /** The latest result for each path, and what it was computed from. A string is the reason why the program cannot run. */
 const loaded = new Map<string, { readonly version: string; readonly result: Loaded | string }>();
-
-/** Whether a path names a WebAssembly file or a Go package, and not a native program. */
-export function runsAsWebAssembly(path: string): boolean {
-  if (isGoPackage(path)) return true;
-  try {
-    if (!statSync(path).isFile()) return false;
-    const file = openSync(path, 'r');
-    const beginning = new Uint8Array(4);
-    readSync(file, beginning);
-    closeSync(file);
-    return isWebAssembly(beginning) || /\.wasm$/i.test(path);
-  } catch {
-    return false;
-  }
-}
 
 /**
  * Loads a WebAssembly file or a Go package. A package is built once until `reloadProtocols` is called, and workers use
@@ -83,7 +68,7 @@ function buildServer(source: GoPackage, target: GoTarget | undefined): string {
   try {
     if (target !== 'native') return buildGoPackage(source, 'sockets');
   } catch (error) {
-    if (!(error instanceof CompileError) || target === 'wasm' || problemWithPlatform() !== null) throw error;
+    if (!(error instanceof CompileError) || target === 'wasm' || problemWithNativePrograms() !== null) throw error;
   }
   return buildGoPackage(source, 'native');
 }

@@ -1,5 +1,5 @@
 // The messages of real servers are opaque, so these strategies aim at the steps that the servers report.
-import { SNAPSHOT } from '../../../../programs/shared/observations/kinds.js';
+import { SNAPSHOT } from '../../../../programs/index.js';
 import type { Document } from '../../../../scenario/index.js';
 import type { BaseScenario } from '../base-scenario.js';
 import {

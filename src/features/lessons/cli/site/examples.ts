@@ -8,7 +8,7 @@ import { parseChanges } from '../../../../platform/load/changes.js';
 import { loadSource, readSources } from '../../../../platform/load/load.js';
 import { carriedProtocol, refuseSecrets } from '../../../../platform/load/player.js';
 import { InvalidScenarioError } from '../../../../platform/load/select.js';
-import { asyncProgramsOf } from '../../../../programs/scenario/named-programs.js';
+import { asyncProgramsOf } from '../../../../programs/index.js';
 import type { Example } from '../../../../report/page/shelf.js';
 import { customProtocolPath } from '../../../../scenario/load.js';
 import { topLevelField } from '../../../../scenario/text/scenario-text.js';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { systemCallEntry } from '../../src/cli/system-calls.js';
-import { CALLS } from '../../src/programs/native/calls/table.js';
-import { OPTION_GROUPS } from '../../src/programs/native/descriptions/socket-options.js';
+import { systemCallReference } from '../../../src/programs/native/calls/reference.js';
+import { CALLS } from '../../../src/programs/native/calls/table.js';
+import { OPTION_GROUPS } from '../../../src/programs/native/descriptions/socket-options.js';
 
-const lines = systemCallEntry().details.flatMap((section) => section.lines);
+const lines = systemCallReference().details.flatMap((section) => section.lines);
 
 it('lists every system call and socket option', () => {
   const listed = lines.flatMap((line) => line.split(':')[0]!.split(', '));

@@ -1,8 +1,13 @@
-/** The text of `explain system-calls`. It is derived from the native host, so load this module only on demand. */
-import type { Argument, Declaration } from '../programs/native/calls/declaration.js';
-import { CALLS } from '../programs/native/calls/table.js';
-import { OPTION_GROUPS } from '../programs/native/descriptions/socket-options.js';
-import type { Named } from './catalogue.js';
+/** The text of `explain system-calls`. It is derived from the declarations of the calls. */
+
+import { OPTION_GROUPS } from '../descriptions/socket-options.js';
+import type { Argument, Declaration } from './declaration.js';
+import { CALLS } from './table.js';
+
+export interface SystemCallReference {
+  readonly about: string;
+  readonly details: readonly { readonly title: string; readonly lines: readonly string[] }[];
+}
 
 const listed = (names: readonly string[]) => names.join(', ');
 
@@ -44,7 +49,7 @@ function withoutRepetition(text: string, groups: ReadonlyMap<string, readonly st
 
 const PERFORMED_BY_LINUX = ['arch_prctl', 'brk', 'mprotect', 'mremap', 'munmap', 'rt_sigreturn', 'sigaltstack'];
 
-export function systemCallEntry(): Named {
+export function systemCallReference(): SystemCallReference {
   const groups = keysByValue(
     Object.keys(CALLS)
       .sort()
@@ -54,14 +59,10 @@ export function systemCallEntry(): Named {
     .filter(([text]) => text !== '')
     .map(([text, names]) => `${listed(names)}: ${withoutRepetition(text, groups)}`);
   return {
-    name: 'system-calls',
-    kind: 'reference',
     about:
       'What a native program can ask of its node, which imitates Linux 6.1. A gap is a request that splitbrain records as not ' +
       'simulated. If a call implements only some values of an argument, any other value is a gap. A call that is not listed fails ' +
       'with ENOSYS. It is also a gap, unless the C library has its own fallback, as it does for clone3 and rseq.',
-    protocols: [],
-    source: null,
     details: [
       {
         title: 'Calls that Linux performs',
