@@ -7,9 +7,10 @@
 import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { WireDecoder } from '../plugin/wire-decoder.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { ServerPlan } from '../scenario/cluster-plan.js';
 import type { Probe } from '../scenario/periods/probe.js';
 import type { PluginLoader } from '../scenario/plugin-loader.js';
-import type { Scenario, ServerPlan } from '../scenario/scenario.js';
+import type { Scenario } from '../scenario/scenario.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { NodePlan } from '../sim/node-plan.js';
 import type { Simulation } from '../sim/simulation.js';

@@ -3,8 +3,9 @@
 import type { Capabilities } from '../plugin/capabilities.js';
 import { capabilitiesOf, hasPlugin, withPlugin } from '../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { ServerPlan } from './cluster-plan.js';
 import type { Programs, Registry } from './registry.js';
-import type { Scenario, ServerPlan } from './scenario.js';
+import type { Scenario } from './scenario.js';
 import type { ProtocolChoice, Reading, Topology } from './sections/topology.js';
 import type { Problems } from './text/problem.js';
 import type { MapTree, Tree } from './text/tree.js';

@@ -1,6 +1,6 @@
 /** Reads the fields that refer to the roles of programs: `after`, `run.tests` and `clients.from`. */
 
-import type { ServerPlan } from '../../scenario/scenario.js';
+import type { ServerPlan } from '../../scenario/cluster-plan.js';
 import type { ProtocolChoice } from '../../scenario/sections/topology.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { unknownName } from '../../scenario/text/section.js';

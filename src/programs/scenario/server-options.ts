@@ -1,6 +1,6 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
 
-import type { ServerPlan } from '../../scenario/scenario.js';
+import type { ServerPlan } from '../../scenario/cluster-plan.js';
 import type { Reading, Topology } from '../../scenario/sections/topology.js';
 import { flattened } from '../../scenario/text/config-files.js';
 import { unknownField } from '../../scenario/text/section.js';

@@ -1,8 +1,8 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { PRESET_NODES } from '../../protocols/kit/presets/preset.js';
+import type { ServerPlan } from '../cluster-plan.js';
 import { readLeaf } from '../fields/leaf.js';
-import type { ServerPlan } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import { listed, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';

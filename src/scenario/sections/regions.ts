@@ -1,7 +1,8 @@
 import type { Distribution } from '../../sim/random/distribution.js';
+import type { Regions } from '../cluster-plan.js';
 import { DISTRIBUTION_MAPS } from '../fields/distribution-map.js';
 import { readLeaf } from '../fields/leaf.js';
-import type { LinkRule, Regions } from '../scenario.js';
+import type { LinkRule } from '../scenario.js';
 import { asMap, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
 import { SELECTOR_NAMES } from './faults/target.js';

@@ -2,8 +2,9 @@ import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import { namesFrom } from '../answers.js';
+import type { Regions, ServerPlan } from '../cluster-plan.js';
 import type { Registry } from '../registry.js';
-import type { Regions, Scenario, ServerPlan } from '../scenario.js';
+import type { Scenario } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import type { MapTree, Span } from '../text/tree.js';
 

@@ -1,4 +1,5 @@
-import type { LinkRule, Regions } from '../scenario.js';
+import type { Regions } from '../cluster-plan.js';
+import type { LinkRule } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import type { Span } from '../text/tree.js';
 

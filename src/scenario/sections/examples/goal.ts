@@ -1,6 +1,7 @@
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { ServerState, StateFields } from '../../../protocols/kit/examples.js';
-import type { Scenario, ServerPlan } from '../../scenario.js';
+import type { ServerPlan } from '../../cluster-plan.js';
+import type { Scenario } from '../../scenario.js';
 import type { Problems } from '../../text/problem.js';
 import { unknownName } from '../../text/section.js';
 import { type Tree, textOf } from '../../text/tree.js';

@@ -1,5 +1,5 @@
 import type { ServerState, StateFields } from '../../../protocols/kit/examples.js';
-import type { ServerPlan } from '../../scenario.js';
+import type { ServerPlan } from '../../cluster-plan.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, checkKeys, listed } from '../../text/section.js';
 import { type MapTree, shortened, type Tree, valueAt } from '../../text/tree.js';
