@@ -91,7 +91,7 @@ const together = {
   ],
   command: ['cli-kit/project', 'cli-kit/painter'],
   sweep: ['platform/operations/sweep'],
-  run: ['cli/commands/run'],
+  run: ['cli/commands/run-modes'],
   isolation: ['platform/isolation/isolation'],
   // Without a chunk of its own, the bundler moves the explorer into the grader's entry file, which runs when imported.
   exploration: ['features/explore/exploration', 'features/explore/sampling'],

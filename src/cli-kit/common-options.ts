@@ -15,6 +15,8 @@ export function noteIgnored(flags: object, names: readonly string[], reason: str
   if (typed.length > 0) warn(`note: ignoring ${typed.join(', ')}, because ${reason}`);
 }
 
+export type CommandOptions<Flags extends GlobalFlags> = Awaited<ReturnType<typeof commonOptions<Flags>>>;
+
 /** Converts a command's flags to library options, and adds Ctrl-C handling, colours and a destination for warnings. */
 export async function commonOptions<Flags extends GlobalFlags>(
   flags: Flags & { readonly signal?: AbortSignal | undefined },

@@ -51,8 +51,21 @@ const singular: Readonly<Record<Entry['kind'], string>> = {
 
 const SYSTEM_CALLS = /^(system[- ]|sys)calls?$/;
 
+type Index = Readonly<Record<'entries' | 'fields' | 'others', readonly Named[]>>;
+
 /** `splitbrain explain <name>`: prints every definition of a name, with its source. */
 export async function explainCommand(name: string, options: ExplainOptions): Promise<ExitCode> {
+  const index = await indexFor(name, options);
+  const found = lookUp(name, index);
+  if (found === undefined) throw new UsageError(`Unknown name '${name}'.`, hintFor(name, Object.values(index).flat()));
+  const painter = await createPainter(options.color);
+  const columns = Math.min(100, columnsOf(process.stdout));
+  print(found.map((entry) => formatEntry(entry, painter, columns)).join('\n\n'));
+  return exitCode.pass;
+}
+
+/** Collects everything that has a name. An entry that is costly or needs a file is included only if `name` asks for it. */
+async function indexFor(name: string, options: ExplainOptions): Promise<Index> {
   const chosen = options.protocol === undefined ? raft : await loadProtocol(options.protocol);
   const protocols = protocolsWith(chosen);
   const entries: readonly Named[] = [
@@ -76,19 +89,16 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   ];
   const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
   const calls = SYSTEM_CALLS.test(name) ? [await systemCallEntry(name)] : [];
-  const index = { entries, fields, others: [...syntax, ...reportEntries(), ...calls] };
+  return { entries, fields, others: [...syntax, ...reportEntries(), ...calls] };
+}
+
+/** Reads the argument as a name, as text from a report and as a symbol, and returns the first reading that has entries. */
+function lookUp(name: string, index: Index): readonly Named[] | undefined {
   // A line of a report begins with the name of what it shows. Its numbers or its colon tell it from a mistyped name.
   const [, heading = ''] = /^\W*([\w.-]+)(?::| .*\d| {2})/.exec(name.toLowerCase()) ?? [];
   const readings = [entriesNamed(name, index), entriesInText(name), entriesNamed(heading, index), symbolEntries(name)];
-  const found = readings.find((reading) => reading.length > 0);
-  if (found === undefined) throw new UsageError(`Unknown name '${name}'.`, hintFor(name, Object.values(index).flat()));
-  const painter = await createPainter(options.color);
-  const columns = Math.min(100, columnsOf(process.stdout));
-  print(found.map((entry) => formatEntry(entry, painter, columns)).join('\n\n'));
-  return exitCode.pass;
+  return readings.find((reading) => reading.length > 0);
 }
-
-type Index = Readonly<Record<'entries' | 'fields' | 'others', readonly Named[]>>;
 
 function entriesNamed(name: string, { entries, fields, others }: Index): readonly Named[] {
   const terms = glossaryTerms(name);

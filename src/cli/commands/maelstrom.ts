@@ -6,8 +6,9 @@ import type { LogFlags, TestFlags } from '../../platform/maelstrom/flags.js';
 import { logLines } from '../../platform/maelstrom/log.js';
 import { challengeNamed, scenarioText, withScenarioFile } from '../../platform/maelstrom/scenario-file.js';
 import { type ScenarioFields, translate } from '../../platform/maelstrom/translate.js';
-import type { RunRecord } from '../../runner/result.js';
-import { type RunFlags, runCommand } from './run.js';
+import type { RecordReader } from '../sweep/recording.js';
+import type { RunFlags } from '../sweep/run-flags.js';
+import { runOnce } from './run-modes.js';
 
 interface SharedFlags extends RunFlags, LogFlags {
   readonly bin: string;
@@ -33,12 +34,19 @@ async function printOrRun(fields: ScenarioFields, args: readonly string[], flags
     printFile(scenarioText(fields, binary));
     return exitCode.pass;
   }
-  const flag = flags.logStderr ? 'stderr' : flags.logNetSend ? 'net-send' : flags.logNetRecv ? 'net-recv' : null;
-  const read = ({ trace }: RunRecord) => {
-    for (const line of logLines(trace, flags)) warn(line);
-  };
   return withScenarioFile(fields, binary, outputDirOf(flags), async (file) => {
-    const result = await runCommand([file], flags, flag === null ? undefined : { flag: `--log-${flag}`, read });
+    const result = await runOnce([file], flags, logReaderOf(flags));
     return { result, hasPassed: result === exitCode.pass };
   });
+}
+
+function logReaderOf(flags: LogFlags): RecordReader | undefined {
+  const log = flags.logStderr ? 'stderr' : flags.logNetSend ? 'net-send' : flags.logNetRecv ? 'net-recv' : null;
+  if (log === null) return undefined;
+  return {
+    flag: `--log-${log}`,
+    read({ trace }) {
+      for (const line of logLines(trace, flags)) warn(line);
+    },
+  };
 }

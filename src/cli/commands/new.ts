@@ -8,8 +8,7 @@ import { packageRoot } from '../../environment/package-root.js';
 import { writeNewFile } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
-import type { SystemDefinition } from '../../programs/index.js';
-import { unstartedPrograms, withOwnPlugin } from '../../programs/index.js';
+import { type SystemDefinition, unstartedPrograms, withOwnPlugin } from '../../programs/index.js';
 import {
   bundledFolder,
   bundledSystems,
@@ -82,49 +81,56 @@ const TYPESCRIPT: Language = { files: ['main.ts'], run: './main.ts', compile: nu
 
 /** Creates a directory with a program, its client library and a scenario that runs it. */
 function newProgram(name: string, language: string, directory: string): ExitCode {
-  const all: typeof languages = { ...languages, typescript: TYPESCRIPT };
-  const names = Object.keys(all);
-  const chosen = Object.hasOwn(all, language) ? all[language]! : null;
-  if (chosen === null) {
-    const meant = nearest(language, names);
-    throw new UsageError(
-      `There is no library for '${language}'.`,
-      meant === null
-        ? `Languages: ${names.join(', ')}. For other languages, see docs/real-software/maelstrom.md#wire-protocol.`
-        : `Did you mean '${meant}'?`,
-    );
-  }
-  const known = [...chosen.files, `${name}.yaml`].map((file) => join(directory, file)).find((file) => existsSync(file));
+  const chosen = languageNamed(language);
+  const scenario = join(directory, `${name}.yaml`);
+  const known = [...chosen.files.map((file) => join(directory, file)), scenario].find((file) => existsSync(file));
   if (known !== undefined)
     throw new UsageError(`${known} already exists.`, 'Choose a different directory with -o DIRECTORY.');
-  for (const file of chosen.files) {
-    const target = join(directory, file);
-    const text = readFileSync(join(packageRoot(), 'clients', language, file), 'utf8');
-    mkdirSync(dirname(target), { recursive: true });
-    writeNewFile(target, text);
-    if (text.startsWith('#!')) chmodSync(target, 0o755);
-  }
-  const scenario = join(directory, `${name}.yaml`);
+  for (const file of chosen.files) writeProgramFile(join(directory, file), readClientFile(language, file));
   const starter =
     chosen === TYPESCRIPT
-      ? readFileSync(join(packageRoot(), 'clients', language, 'scenario.yaml'), 'utf8').replace(
-          /^scenario: .*/,
-          `scenario: ${name}`,
-        )
+      ? readClientFile(language, 'scenario.yaml').replace(/^scenario: .*/, `scenario: ${name}`)
       : starterScenario(name, withOwnPlugin(unstartedPrograms()), chosen.run, editorSchema(scenario));
   writeNewFile(scenario, starter);
   if (chosen !== TYPESCRIPT) warnOfPlatform(problemWithExternalPrograms());
+  const where = directory === '.' ? '' : ` in ${directory}`;
+  warn(
+    `Created ${chosen.files.join(', ')} and ${name}.yaml${where}. Run it: ${commandsToRun(name, chosen, directory)}`,
+  );
+  return exitCode.pass;
+}
+
+function languageNamed(language: string): Language {
+  const all: typeof languages = { ...languages, typescript: TYPESCRIPT };
+  if (Object.hasOwn(all, language)) return all[language]!;
+  const names = Object.keys(all);
+  const meant = nearest(language, names);
+  throw new UsageError(
+    `There is no library for '${language}'.`,
+    meant === null
+      ? `Languages: ${names.join(', ')}. For other languages, see docs/real-software/maelstrom.md#wire-protocol.`
+      : `Did you mean '${meant}'?`,
+  );
+}
+
+function readClientFile(language: string, file: string): string {
+  return readFileSync(join(packageRoot(), 'clients', language, file), 'utf8');
+}
+
+function writeProgramFile(file: string, text: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeNewFile(file, text);
+  if (text.startsWith('#!')) chmodSync(file, 0o755);
+}
+
+function commandsToRun(name: string, { compile }: Language, directory: string): string {
   const steps = [
     directory === '.' ? null : `cd ${quoted(directory)}`,
-    chosen.compile,
+    compile,
     `${directory === '.' ? invocation.program : programInSubdirectory()} run ${name}.yaml`,
   ].filter((step) => step !== null);
   // Windows PowerShell has no `&&`.
-  const commands = steps.join(hasWindowsShell() ? '\n' : ' && ');
-  warn(
-    `Created ${chosen.files.join(', ')} and ${name}.yaml${directory === '.' ? '' : ` in ${directory}`}. Run it: ${commands}`,
-  );
-  return exitCode.pass;
+  return steps.join(hasWindowsShell() ? '\n' : ' && ');
 }
 
 function write(file: string, text: string): void {

@@ -3,7 +3,12 @@ import { type ExitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
 import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../../cli-kit/outputs.js';
 import { elapsed, whileShown } from '../../cli-kit/progress.js';
 import { print, printFile, warn } from '../../cli-kit/terminal.js';
-import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js';
+import {
+  type ShrinkOptions,
+  type ShrinkResult,
+  type SmallestScenario,
+  shrink,
+} from '../../platform/operations/shrink.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
@@ -13,36 +18,47 @@ import { asInvoked, invocation } from '../../text/commands.js';
 export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalFlags): Promise<ExitCode> {
   const output = flags.output === STANDARD_OUTPUT ? undefined : flags.output;
   if (output !== undefined) checkWritable([output]);
+  const result = await shrinkWithProgress(file, { ...(await commonOptions(flags)), output });
+  const { shrunk, strict, lost } = result;
+  warnIfUnfinished(result);
+  if (shrunk === null) return exitCodeOf({ verdict: 'inconclusive', isUnreliable: lost !== null });
+  if (output === undefined) printShrunk(shrunk);
+  else if (!(await saveShrunk(shrunk, output, strict))) return exitCodeOf({ verdict: 'pass', isWritten: false });
+  return exitCodeOf({ verdict: 'pass', isUnreliable: lost !== null });
+}
+
+function shrinkWithProgress(file: string, options: ShrinkOptions): Promise<ShrinkResult> {
   let faults = '';
   const work = shrink(file, {
-    ...(await commonOptions(flags)),
-    output,
+    ...options,
     onProgress: ({ after, runs }) => {
       faults = ` · ${plural(runs, 'run')} · ${plural(after.result.faults.length, 'fault')} left`;
     },
   });
-  const { name, seed, strict, shrunk, stopped, lost } = await whileShown(
-    (ms) => `shrinking${faults} · ${elapsed(ms)}`,
-    work,
-  );
+  return whileShown((ms) => `shrinking${faults} · ${elapsed(ms)}`, work);
+}
+
+function warnIfUnfinished({ name, seed, shrunk, stopped, lost }: ShrinkResult): void {
   if (lost !== null) warn(`✖ LOST  ${name}, seed ${seed}${shrunk === null ? '' : ', while shrinking'}: ${lost}`);
-  if (shrunk === null) {
-    const why = stopped === 'interrupt' ? 'Interrupted' : 'The time budget ran out';
-    if (stopped !== null) warn(`${why} before seed ${seed} of ${name} had finished, so nothing was shrunk.`);
-    return exitCodeOf({ verdict: 'inconclusive', isUnreliable: lost !== null });
-  }
-  if (output === undefined) {
-    for (const line of shrunk.summary) warn(line);
-    if (shrunk.end !== 'minimal') warn('To continue, save the scenario and shrink that file.');
+  if (shrunk !== null || stopped === null) return;
+  const why = stopped === 'interrupt' ? 'Interrupted' : 'The time budget ran out';
+  warn(`${why} before seed ${seed} of ${name} had finished, so nothing was shrunk.`);
+}
+
+function printShrunk({ summary, end, text }: SmallestScenario): void {
+  for (const line of summary) warn(line);
+  if (end !== 'minimal') warn('To continue, save the scenario and shrink that file.');
+  printFile(text);
+}
+
+/** Returns false if the file cannot be written. The scenario is then printed, so that the work is not lost. */
+async function saveShrunk(shrunk: SmallestScenario, output: string, strict: boolean): Promise<boolean> {
+  if (!(await attempt(() => writeVerbatim(output, [shrunk.text])))) {
     printFile(shrunk.text);
-  } else if (await attempt(() => writeVerbatim(output, [shrunk.text]))) {
-    const again = `${invocation.program} run ${quoted(output)}${strict ? ' --strict' : ''}`;
-    const next =
-      shrunk.end === 'minimal' ? [] : [`Continue: ${asInvoked(continueCommand(output, shrunk.runs, strict))}`];
-    print([...shrunk.summary, `Written to ${output}: ${again}`, ...next].join('\n'));
-  } else {
-    printFile(shrunk.text);
-    return exitCodeOf({ verdict: 'pass', isWritten: false });
+    return false;
   }
-  return exitCodeOf({ verdict: 'pass', isUnreliable: lost !== null });
+  const again = `${invocation.program} run ${quoted(output)}${strict ? ' --strict' : ''}`;
+  const next = shrunk.end === 'minimal' ? [] : [`Continue: ${asInvoked(continueCommand(output, shrunk.runs, strict))}`];
+  print([...shrunk.summary, `Written to ${output}: ${again}`, ...next].join('\n'));
+  return true;
 }

@@ -5,40 +5,43 @@ import { findReports } from '../../environment/files.js';
 import { defaultRegistry } from '../../jobs/default-registry.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { CheckedScenario } from '../../platform/formats/checked-scenario.js';
 import { readReport } from '../../platform/formats/read-report.js';
-import type { CheckedScenario } from '../../platform/testing/check.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { nearest } from '../../text/nearest.js';
 
 /** `splitbrain merge --trend METRIC`: compares the reports of different commits, in the order given. */
 export function trendCommand(files: readonly string[], metric: string): ExitCode {
-  const trends = new Map<string, TrendPoint[]>();
-  const metrics = new Set<string>();
-  for (const file of findReports(files)) {
-    for (const scenario of scenariosOf(file)) {
-      const { name, variant, seeds } = scenario;
-      const label = variant === null ? name : `${name}[${variant}]`;
-      for (const each of Object.keys(scenario.metrics)) metrics.add(each);
-      const statistics = scenario.metrics[metric];
-      const revision = (scenario as Pick<ScenarioResult, 'metricRevisions'>).metricRevisions?.[metric] ?? 1;
-      const point = {
-        label: basename(file, '.json'),
-        seeds,
-        revision,
-        statistics: statistics ? withInfinity(statistics) : null,
-      };
-      trends.getOrInsert(label, []).push(point);
-    }
-  }
-  if (!metrics.has(metric)) {
-    const meant = nearest(metric, [...metrics]);
-    const hint = meant === null ? `Available metrics: ${[...metrics].join(', ')}.` : `Did you mean '${meant}'?`;
-    throw new UsageError(`None of these reports has the metric '${metric}'.`, hint);
-  }
+  const stored = findReports(files).flatMap((file) => scenariosOf(file).map((scenario) => ({ file, scenario })));
+  checkMetric(metric, new Set(stored.flatMap(({ scenario }) => Object.keys(scenario.metrics))));
   const tail = isHigherBetter(metric) ? 'min' : 'p99';
-  print([...trends].map(([scenario, points]) => trendTable(scenario, metric, points, tail)).join('\n\n'));
+  const trends = Map.groupBy(stored, ({ scenario: { name, variant } }) =>
+    variant === null ? name : `${name}[${variant}]`,
+  );
+  const tables = [...trends].map(([label, reports]) => {
+    const points = reports.map(({ file, scenario }) => pointOf(file, scenario, metric));
+    return trendTable(label, metric, points, tail);
+  });
+  print(tables.join('\n\n'));
   return exitCode.pass;
+}
+
+function checkMetric(metric: string, available: ReadonlySet<string>): void {
+  if (available.has(metric)) return;
+  const meant = nearest(metric, [...available]);
+  const hint = meant === null ? `Available metrics: ${[...available].join(', ')}.` : `Did you mean '${meant}'?`;
+  throw new UsageError(`None of these reports has the metric '${metric}'.`, hint);
+}
+
+function pointOf(file: string, scenario: CheckedScenario, metric: string): TrendPoint {
+  const statistics = scenario.metrics[metric];
+  return {
+    label: basename(file, '.json'),
+    seeds: scenario.seeds,
+    revision: (scenario as Pick<ScenarioResult, 'metricRevisions'>).metricRevisions?.[metric] ?? 1,
+    statistics: statistics ? withInfinity(statistics) : null,
+  };
 }
 
 /** Reports do not store whether higher values are better, so the direction is known only for built-in metrics. */

@@ -35,18 +35,10 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   const common = { ...options, painter: await createPainter(options.color), onWarning: warn };
   const chosen = isTraceFile(file) ? null : await chooseRun(file, common, 'view');
   if (chosen === null) refuseChangingTrace(options);
-  const schedule = chosen?.artifact?.schedule && { ...chosen.artifact.schedule, file };
-  const name = chosen && !schedule ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name;
-  const output = options.output ?? `${name}.html`;
+  const output = options.output ?? `${pageNameOf(file, chosen)}.html`;
   checkWritable([output]);
-  // A schedule that is no longer possible is reported here instead of in the page.
-  const played = schedule && (await record(chosen, options));
   const order = chosen
-    ? await pageOrder(
-        subjectAsRun(chosen.subject, schedule),
-        { ...chosen, schedule },
-        async () => played ?? record(chosen, options),
-      )
+    ? await orderOfRun(file, chosen, options)
     : (await import('../../platform/formats/recording.js')).orderOfTrace(file);
   const demonstration = chosen && (await demonstrationFor(chosen.subject.scenario, order));
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
@@ -55,6 +47,19 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   if (choice !== null) (output === STANDARD_OUTPUT ? warn : print)(choice);
   if (options.open) await (await import('../../cli-kit/open-file.js')).openFile(output);
   return exitCode.pass;
+}
+
+/** The page of a seed is named after its scenario, and that of a schedule or a trace after its file. */
+function pageNameOf(file: string, chosen: OneRun | null): string {
+  return chosen && !chosen.artifact?.schedule ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name;
+}
+
+async function orderOfRun(file: string, chosen: OneRun, options: ViewOptions): Promise<Order> {
+  const schedule = chosen.artifact?.schedule && { ...chosen.artifact.schedule, file };
+  // A schedule that is no longer possible is reported here instead of in the page.
+  const played = schedule && (await record(chosen, options));
+  const subject = subjectAsRun(chosen.subject, schedule);
+  return pageOrder(subject, { ...chosen, schedule }, async () => played ?? record(chosen, options));
 }
 
 /** Names the seed and the variant that were chosen for the user, if the scenario has others. */

@@ -8,7 +8,7 @@ import { coverageLines, lcovRecord } from '../../platform/coverage/formats.js';
 import { jobsOf } from '../../platform/operations/options.js';
 import { WorkerPool, withPool } from '../../platform/pool/pool.js';
 import { shardOf } from '../../platform/sweeps/shard.js';
-import type { RunFlags } from '../commands/run.js';
+import type { RunFlags } from './run-flags.js';
 
 const DIRECTORY = 'splitbrain-coverage';
 

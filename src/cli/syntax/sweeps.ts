@@ -49,14 +49,8 @@ export function addRun(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenarios: readonly string[], _options, self: Command) => {
-      const flags = self.optsWithGlobals();
-      if (flags.watch) return answer(await (await import('../commands/watch.js')).watchCommand(scenarios, flags));
-      const { runCommand } = await import('../commands/run.js');
-      const { scenariosOf, withProject } = await import('../../cli-kit/project.js');
-      const [selected, settings] = [await scenariosOf(scenarios, flags), await withProject(flags, scenarios)];
-      if (!flags.coverage) return answer(await runCommand(selected, settings));
-      const { withCoverage } = await import('../sweep/coverage.js');
-      answer(await withCoverage(settings, (pool) => runCommand(selected, { ...settings, pool })));
+      const { runInMode } = await import('../commands/run-modes.js');
+      answer(await runInMode(scenarios, self.optsWithGlobals()));
     });
 }
 

@@ -17,6 +17,7 @@ import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';
+import type { CheckedScenario } from '../formats/checked-scenario.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
 import { SWEEP_OPTIONS } from '../operations/options.js';
 import { passOnWarnings } from '../operations/result-warnings.js';
@@ -24,21 +25,7 @@ import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/
 import { explainFailures } from '../sweeps/explain-failures.js';
 import { printWarning } from './remarks.js';
 
-/**
- * The result of all seeds of one scenario, as in the JSON report (`schema/report.json`). Times are in milliseconds. A
- * figure is null if it is infinite or has no samples.
- */
-export interface CheckedScenario
-  extends Pick<
-    ScenarioResult,
-    'verdict' | 'seeds' | 'expectations' | 'unchecked' | 'diagnostics' | 'metrics' | 'marks'
-  > {
-  readonly name: string;
-  readonly file: string;
-  readonly variant: string | null;
-  /** The planted bug that ran instead of the correct protocol. */
-  readonly bug: string | null;
-}
+export type { CheckedScenario };
 
 const OPTIONS = [...SWEEP_OPTIONS, 'seed', 'checkDeterminism', 'outputDir'] as const;
 

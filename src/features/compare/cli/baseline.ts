@@ -73,67 +73,105 @@ function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flag
   );
 }
 
+/** Compares the JSON report of a sweep with a baseline. */
+export type Compare = NonNullable<ReportingPlan['compare']>;
+
+type ComparedFlags = BaselineFlags & Pick<SweepOptions, 'shard' | 'seed' | 'grep' | 'tag' | 'variant'>;
+
+interface BaselineFile {
+  readonly path: string;
+  /** True if the project file names this baseline. */
+  readonly isOfProject: boolean;
+}
+
 /**
  * Reads the baseline report before any seed runs. Returns null if no baseline was given.
  *
  * @param commandFor returns the arguments with which splitbrain produces the new report
  */
 export async function baselineOf(
-  flags: BaselineFlags & Pick<SweepOptions, 'shard' | 'seed' | 'grep' | 'tag' | 'variant'>,
-  { scenarios, skipped = [] }: Selection,
+  flags: ComparedFlags,
+  selection: Selection,
   reporters: readonly ReporterChoice[],
   commandFor: (isOfProject: boolean) => readonly string[] | null,
-): Promise<NonNullable<ReportingPlan['compare']> | null> {
-  const { shard, seed } = flags;
-  if (shard !== undefined && reporters.some(({ reporter }) => reporter === baselineReporter))
+): Promise<Compare | null> {
+  refuseInShard(flags, reporters);
+  const baseline = await chooseBaseline(flags, reporters);
+  if (baseline === null) {
+    if (flags.tolerance === undefined) return null;
+    throw new UsageError('--tolerance needs --baseline.', 'For example: --baseline main.json --tolerance 20%');
+  }
+  const { path, isOfProject } = baseline;
+  // A merged report may replace one of its parts, but not if that part is the baseline.
+  refuseReplacing(
+    [path],
+    reporters.flatMap(({ file }) => file ?? []),
+  );
+  const command = commandFor(isOfProject);
+  if (command !== null && !existsSync(path)) {
+    const recording = recordingCommand(command, baselineReporter.name, path);
+    throw noSuchFile(path, `To record this baseline, run: ${asInvoked(recording)}`);
+  }
+  return comparisonWith(baseline, command, selection, flags);
+}
+
+function refuseInShard({ shard, baseline }: ComparedFlags, reporters: readonly ReporterChoice[]): void {
+  if (shard === undefined) return;
+  if (reporters.some(({ reporter }) => reporter === baselineReporter))
     throw new UsageError(
       'A shard cannot write a baseline.',
       'Pass --reporter baseline=FILE to splitbrain merge instead.',
     );
-  const project = await projectOf(flags);
-  const projectBaseline = shard === undefined && seed === undefined ? project.baseline : undefined;
-  const isRenewed = (await renewalsAmong(reporters, flags)).length > 0;
-  const baseline = flags.baseline ?? (isRenewed ? undefined : projectBaseline);
-  if (baseline === undefined) {
-    if (isRenewed) warn(`note: this command renews ${project.baseline}, so it does not compare the results with it.`);
-    if (flags.tolerance === undefined) return null;
-    throw new UsageError('--tolerance needs --baseline.', 'For example: --baseline main.json --tolerance 20%');
-  }
-  if (shard !== undefined)
+  if (baseline !== undefined)
     throw new UsageError(
       '--baseline and --shard are mutually exclusive.',
       'Pass --baseline to splitbrain merge instead, because that command reads the results of all seeds.',
     );
-  // A merged report may replace one of its parts, but not if that part is the baseline.
-  refuseReplacing(
-    [baseline],
-    reporters.flatMap(({ file }) => file ?? []),
-  );
+}
+
+/** The project's baseline is the default, except for a shard, a single seed or a command that renews that baseline. */
+async function chooseBaseline(
+  flags: ComparedFlags,
+  reporters: readonly ReporterChoice[],
+): Promise<BaselineFile | null> {
+  const project = await projectOf(flags);
+  const ofProject = flags.shard === undefined && flags.seed === undefined ? project.baseline : undefined;
+  const isRenewed = (await renewalsAmong(reporters, flags)).length > 0;
+  const path = flags.baseline ?? (isRenewed ? undefined : ofProject);
+  if (path !== undefined) return { path, isOfProject: ofProject !== undefined && resolve(path) === resolve(ofProject) };
+  if (isRenewed) warn(`note: this command renews ${project.baseline}, so it does not compare the results with it.`);
+  return null;
+}
+
+/** @param command the arguments that renew the baseline, or null if no command can */
+async function comparisonWith(
+  { path, isOfProject }: BaselineFile,
+  command: readonly string[] | null,
+  { scenarios, skipped = [] }: Selection,
+  flags: ComparedFlags,
+): Promise<Compare> {
   const { prepareComparison, withAccept } = await import('../node/index.js');
   const { readReportOrBaseline } = await import('../../../platform/formats/read-report.js');
-  const isOfProject = projectBaseline !== undefined && resolve(baseline) === resolve(projectBaseline);
+  const { namesOf } = await import('../../../migrations/names.js');
+  const { comparisonReport } = await import('../report/report.js');
+  const stored = readReportOrBaseline(path, namesOf(...scenarios.map(({ protocol }) => protocol)));
   // A CI job names both its scenarios and its baseline, and must still notice that a scenario was removed.
   const ignoredBySelection = flags.baseline === undefined ? 'absent' : 'unselected';
-  const command = commandFor(isOfProject);
-  const recording = (reporter: string): string => {
-    const words = [...command!, '--reporter', `${reporter}=${forwardSlashes(baseline)}`];
-    return `${PROGRAM} ${words.map(quoted).join(' ')}`;
-  };
-  if (command !== null && !existsSync(baseline))
-    throw noSuchFile(baseline, `To record this baseline, run: ${asInvoked(recording(baselineReporter.name))}`);
-  const { namesOf } = await import('../../../migrations/names.js');
-  const stored = readReportOrBaseline(baseline, namesOf(...scenarios.map(({ protocol }) => protocol)));
   const hasAllVariants = command?.[0] === 'run' && flagsNamed(['grep', 'tag', 'variant'], flags).length === 0;
-  const compare = await prepareComparison(baseline, stored, scenarios, {
+  const compare = await prepareComparison(path, stored, scenarios, {
     tolerance: await tolerancesOf(flags),
     ignores: isOfProject && flags.isSelection ? ignoredBySelection : 'none',
     hasAllVariants,
     denyWarnings: flags.denyWarnings,
   });
-  const { comparisonReport } = await import('../report/report.js');
   if (command === null) return async (document, further) => comparisonReport(await compare(document, further));
-  const accept = recording((stored.isBaseline ? baselineReporter : json).name);
+  const accept = recordingCommand(command, (stored.isBaseline ? baselineReporter : json).name, path);
   const scope = { hasAllVariants, skipped, isWholeProject: isOfProject };
   return async (document, further) =>
-    comparisonReport(withAccept(await compare(document, further), accept, baseline, scope));
+    comparisonReport(withAccept(await compare(document, further), accept, path, scope));
+}
+
+function recordingCommand(command: readonly string[], reporter: string, path: string): string {
+  const words = [...command, '--reporter', `${reporter}=${forwardSlashes(path)}`];
+  return `${PROGRAM} ${words.map(quoted).join(' ')}`;
 }

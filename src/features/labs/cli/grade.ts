@@ -4,13 +4,21 @@ import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../c
 import { elapsed, whileShown } from '../../../cli-kit/progress.js';
 import { warn } from '../../../cli-kit/terminal.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { plainPainter } from '../../../report/painter.js';
+import { type Painter, plainPainter } from '../../../report/painter.js';
 import { usual } from '../../../report/reporters/default-text.js';
 import { forStoring } from '../../../text/commands.js';
 import { type GradeOptions, grade } from '../node/grade.js';
 import { gradeFormats, gradescopeResults } from '../report/formats.js';
 
 type GradeFlags = GradeOptions & GlobalFlags & { readonly reporter?: readonly string[] };
+
+type GradeReport = Awaited<ReturnType<typeof grade>>;
+
+/** A reporter and its destination. */
+interface Output {
+  readonly name: string;
+  readonly file: string;
+}
 
 /**
  * `splitbrain grade`: grades lab submissions. After Ctrl-C, the submissions that have already been graded are still
@@ -20,39 +28,54 @@ export async function gradeCommand(folders: readonly string[], flags: GradeFlags
   const outputs = outputsOf(flags.reporter ?? [], folders.length);
   checkWritable(outputs.map(({ file }) => file));
   const options = await commonOptions(flags);
-  // Without a result file, Gradescope says only that the autograder failed. It may kill this process at any time.
+  await writeUngraded(outputs, 'Grading was stopped before it finished, perhaps because it ran out of time or memory.');
+  const report = await gradeWithProgress(folders, {
+    ...options,
+    outputDir: flags.outputDir ?? 'splitbrain-failures',
+  }).catch(async (error) => {
+    await writeUngraded(outputs, error.message);
+    throw error;
+  });
+  const isWritten = await writeReports(report, outputs, options.painter);
+  if (report.ungraded.length > 0) warn(`Not graded: ${report.ungraded.join(', ')}`);
+  if (!isWritten || (report.ungraded.length > 0 && !options.signal?.aborted)) return exitCode.internal;
+  return report.submissions.every(({ points, maxPoints }) => points === maxPoints) ? exitCode.pass : exitCode.fail;
+}
+
+/** Without a result file, Gradescope says only that the autograder failed. It may kill this process at any time. */
+async function writeUngraded(outputs: readonly Output[], why: string): Promise<void> {
   const results = outputs.find(({ name, file }) => name === 'gradescope' && file !== STANDARD_OUTPUT);
-  const writeUngraded = (why: string) =>
-    results && attempt(() => writeOutput(results.file, [gradescopeResults(0, `Not graded: ${why}`)]));
-  await writeUngraded('Grading was stopped before it finished, perhaps because it ran out of time or memory.');
+  if (results !== undefined)
+    await attempt(() => writeOutput(results.file, [gradescopeResults(0, `Not graded: ${why}`)]));
+}
+
+function gradeWithProgress(folders: readonly string[], options: GradeOptions): Promise<GradeReport> {
   let progress = '';
   const work = grade(folders, {
     ...options,
-    outputDir: flags.outputDir ?? 'splitbrain-failures',
     onProgress: ({ done, total }) => {
       progress = ` · ${done} of ${total} scenarios`;
     },
   });
-  const report = await whileShown((ms) => `grading${progress} · ${elapsed(ms)}`, work).catch(async (error) => {
-    await writeUngraded(error.message);
-    throw error;
-  });
+  return whileShown((ms) => `grading${progress} · ${elapsed(ms)}`, work);
+}
+
+/** Returns true if every report was written. */
+async function writeReports(report: GradeReport, outputs: readonly Output[], painter: Painter): Promise<boolean> {
   let isWritten = true;
   for (const { name, file } of outputs) {
-    const format = () => gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);
+    const format = () => gradeFormats[name]!(report, file === STANDARD_OUTPUT ? painter : plainPainter);
     const text = name === usual.name && file === STANDARD_OUTPUT ? format() : forStoring(format);
     if (text !== null && !(await attempt(() => writeOutput(file, [text])))) isWritten = false;
   }
-  if (report.ungraded.length > 0) warn(`Not graded: ${report.ungraded.join(', ')}`);
-  if (!isWritten || (report.ungraded.length > 0 && !options.signal?.aborted)) return exitCode.internal;
-  return report.submissions.every(({ points, maxPoints }) => points === maxPoints) ? exitCode.pass : exitCode.fail;
+  return isWritten;
 }
 
 /**
  * Parses `--reporter NAME[=FILE]`. The terminal report is printed unless a different report is written to standard
  * output.
  */
-function outputsOf(reporters: readonly string[], submissions: number) {
+function outputsOf(reporters: readonly string[], submissions: number): readonly Output[] {
   const outputs = reporters.map((given) => {
     const [name = '', ...rest] = given.split('=');
     if (!Object.hasOwn(gradeFormats, name))

@@ -1,0 +1,26 @@
+import type { ExitCode } from '../../cli-kit/exit-code.js';
+import { scenariosOf, withProject } from '../../cli-kit/project.js';
+import { importWarnings } from '../../features/labs/node/submission-rules.js';
+import type { RecordReader } from '../sweep/recording.js';
+import type { RunFlags } from '../sweep/run-flags.js';
+import { runCommand } from './run.js';
+
+interface ModeFlags extends RunFlags {
+  readonly watch?: true;
+  readonly coverage?: true;
+}
+
+/** Starts `splitbrain run` in the mode that the flags choose: once, with coverage, or after each change. */
+export async function runInMode(args: readonly string[], flags: ModeFlags): Promise<ExitCode> {
+  if (flags.watch) return (await import('./watch.js')).watchCommand(args, flags, runOnce);
+  const scenarios = await scenariosOf(args, flags);
+  const settings = await withProject(flags, args);
+  if (!flags.coverage) return runOnce(scenarios, settings);
+  const { withCoverage } = await import('../sweep/coverage.js');
+  return withCoverage(settings, (pool) => runOnce(scenarios, { ...settings, pool }));
+}
+
+/** Students test their submissions with `run`, so it warns about the imports that `grade` would refuse. */
+export function runOnce(scenarios: readonly string[], flags: RunFlags, reader?: RecordReader): Promise<ExitCode> {
+  return runCommand(scenarios, flags, { warningsAbout: importWarnings, reader });
+}

@@ -1,0 +1,39 @@
+import type { GlobalFlags } from '../../cli-kit/common-options.js';
+import { STANDARD_OUTPUT } from '../../cli-kit/outputs.js';
+import { parseReporters, type ReporterChoice } from '../../cli-kit/reporters.js';
+import { checkDeferral, resolveShard, type ShardFlags } from '../../cli-kit/shard-flags.js';
+import type { BaselineFlags } from '../../features/compare/cli/baseline.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { OutputOptions } from '../../platform/formats/artifact.js';
+import type { SweepOptions } from '../../platform/operations/sweep.js';
+import { checkHuntSeeds } from './hunt-flags.js';
+import { checkTraceFormat, type RecordingFlags } from './recording.js';
+
+export interface RunFlags extends SweepOptions, OutputOptions, RecordingFlags, BaselineFlags, ShardFlags, GlobalFlags {
+  readonly seeds?: string;
+  readonly timeBudget?: string;
+  readonly keep?: string;
+  readonly hunt?: true;
+  readonly huntSeeds?: string;
+  readonly quiet?: true;
+}
+
+export function reportersOf(flags: RunFlags): readonly ReporterChoice[] {
+  const recordsToOutput = [flags.history, flags.trace].includes(STANDARD_OUTPUT);
+  return parseReporters(resolveShard(flags).reporter, process.env, recordsToOutput);
+}
+
+/** Refuses the mistakes that show without loading a scenario. */
+export async function checkRunFlags(flags: RunFlags, reporters: readonly ReporterChoice[]): Promise<void> {
+  checkDeferral(flags, reporters);
+  await checkTraceFormat(flags);
+  if (flags.keep !== undefined && flags.shard !== undefined) {
+    throw new UsageError(
+      '--keep and --shard are mutually exclusive.',
+      'Pass --keep to splitbrain merge instead, because that command reads the failures of all shards.',
+    );
+  }
+  if (flags.hunt && flags.shard !== undefined)
+    throw new UsageError('--hunt and --shard are mutually exclusive.', 'Pass --hunt to splitbrain merge instead.');
+  checkHuntSeeds(flags);
+}

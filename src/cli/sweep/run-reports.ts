@@ -1,0 +1,53 @@
+import type { Reporting } from '../../cli-kit/reporting.js';
+import { runKept, sweepReporting } from '../../cli-kit/sweep-reporting.js';
+import { baselineOf, baselinesAmong, sweepCommand } from '../../features/compare/cli/baseline.js';
+import type { Rerun } from '../../platform/corpus/rerun.js';
+import { ArtifactKeeper } from '../../platform/formats/artifact-keeper.js';
+import type { Origin } from '../../platform/formats/identity.js';
+import { shardDocument } from '../../platform/formats/shard-document.js';
+import type { PreparedSweep } from '../../platform/operations/sweep.js';
+import type { JsonObject } from '../../report/reporters/json-report.js';
+import type { RunRequest } from './run-request.js';
+
+/** The destinations of a sweep's results. */
+export interface RunReports {
+  readonly reporting: Reporting;
+  readonly artifacts: ArtifactKeeper;
+  /** The results of the regression scenarios of `--keep`, which are reported with those of the sweep. */
+  readonly kept: Rerun;
+}
+
+/** Reads the baseline, prepares the hunt, runs the regression scenarios and opens the reports, before the first seed. */
+export async function prepareReports(sweep: PreparedSweep, request: RunRequest): Promise<RunReports> {
+  const { args, flags, options, reporters, corpus } = request;
+  const commandFor = (isOfProject: boolean) => sweepCommand(args, flags, isOfProject);
+  const compare = await baselineOf(flags, sweep.selection, reporters, commandFor);
+  const hunt = flags.hunt && (await (await import('../../features/hunt/cli/gate.js')).prepareHunt(sweep, options));
+  const needsOrigin = compare !== null || reporters.some(({ reporter }) => reporter.isStored);
+  const origin = needsOrigin ? await originOfSweep(sweep, request) : null;
+  const kept = await runKept(corpus, sweep, options.signal);
+  const artifacts = new ArtifactKeeper(sweep.selection, sweep.strict, options);
+  const reporting = sweepReporting(sweep, kept, artifacts, {
+    origin,
+    compare,
+    baselines: await baselinesAmong(reporters, flags),
+    hunt,
+    reporters,
+    painter: options.painter,
+    quiet: flags.quiet ?? false,
+    shard: shardDocumentOf(sweep, request),
+  });
+  return { reporting, artifacts, kept };
+}
+
+async function originOfSweep({ selection }: PreparedSweep, { flags }: RunRequest): Promise<Origin> {
+  return (await import('../../platform/formats/identity.js')).originOf(selection.subjects, flags);
+}
+
+function shardDocumentOf(sweep: PreparedSweep, { args, flags }: RunRequest): JsonObject | null {
+  const { shard, strict, changes, filter, selection } = sweep;
+  if (shard === null) return null;
+  const { seeds = null, defaultSeeds, denyWarnings = false } = flags;
+  const whole = { seeds, defaultSeeds, strict, denyWarnings, changes, filter, paths: args, sources: selection.sources };
+  return shardDocument(shard, whole, selection.scenarios);
+}
