@@ -24,6 +24,16 @@ export function createRequire(
   return Object.assign(require, { resolve, main, cache, extensions: {} });
 }
 
+/** Loads what the bundler could not resolve for an `import()`, whose error has another code than that of `require`. */
+export function importUnresolved(require: (name: string) => unknown, name: string): unknown {
+  try {
+    return require(name);
+  } catch (error) {
+    if (Object(error).code === 'MODULE_NOT_FOUND') Object.assign(error as Error, { code: 'ERR_MODULE_NOT_FOUND' });
+    throw error;
+  }
+}
+
 const PACKAGES = '/app/node_modules/';
 const EXTENSIONS = ['', '.js', '.json', '.node'];
 

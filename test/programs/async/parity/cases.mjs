@@ -13,6 +13,7 @@ import sending from './sending.mjs';
 import socketEvents from './socket-events.mjs';
 import socketState from './socket-state.mjs';
 import timers from './timers.mjs';
+import webArguments from './web-arguments.mjs';
 
 const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`${group}: ${name}`, run]);
 
@@ -33,5 +34,6 @@ export const cases = Object.fromEntries(
     fsArguments,
     socketState,
     httpArguments,
+    webArguments,
   }).flatMap(named),
 );

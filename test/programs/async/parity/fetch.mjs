@@ -1,5 +1,7 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { closedPort, deferred, host, outcome, withHttp } from './support.mjs';
 
 const fetching = (handler, action) => () =>
@@ -19,7 +21,25 @@ async function echo(req, res) {
 const echoed = (init) => fetching(echo, async (send) => (await send(init())).json());
 const chunks = () => [Buffer.from('a'), Buffer.from('b')];
 
+/** Returns the outcome for a server that sends two bytes of its response, and ends it later. */
+function endingLate(headers, read = (response) => response.text()) {
+  async function* body() {
+    yield 'ab';
+    await sleep(200);
+  }
+  return () => {
+    const ended = deferred();
+    return fetching(
+      (_, res) => ended.resolve(outcome(() => pipeline(body, res.writeHead(200, headers)))),
+      async (send) => [await read(await send()), await ended.promise],
+    )();
+  };
+}
+
 export default {
+  'a response that ends after its last byte': endingLate({ 'content-length': 2 }),
+  'such a response that closes the connection': endingLate({ 'content-length': 2, connection: 'close' }),
+  'a response that is cancelled before its last byte': endingLate({ 'content-length': 3 }, ({ body }) => body.cancel()),
   GET: echoed(() => ({})),
   'a text body': echoed(() => ({ method: 'POST', body: 'é' })),
   'an empty POST': echoed(() => ({ method: 'POST' })),

@@ -40,7 +40,11 @@ export class BodySource {
   /** Returns the source for a value that `fetch` accepts as a body, and the content type that the value implies. */
   static of(body: unknown): readonly [BodySource | null, type?: string] {
     if (body === undefined || body === null || body instanceof BodySource) return [body ?? null];
-    if (body instanceof ReadableStream) return [new BodySource(body)];
+    if (body instanceof ReadableStream) {
+      const source = new BodySource(body);
+      source.#requireUnused('Response body object should not be disturbed or locked');
+      return [source];
+    }
     if (body instanceof ArrayBuffer) return [new BodySource(new Uint8Array(body.slice(0)))];
     if (ArrayBuffer.isView(body)) return [new BodySource(bytesOf(body).slice())];
     if (body instanceof Blob) return [new BodySource(contentOfBlob(body)), body.type || undefined];

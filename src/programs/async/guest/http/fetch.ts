@@ -2,9 +2,19 @@ import type { Endpoint } from '../../../os/net/endpoint.js';
 import type { AbortSignal } from '../events.js';
 import { refuseOptions } from '../missing.js';
 import { unsupported } from '../state.js';
+import { hasCredentials } from './arguments.js';
 import { Exchange, type Incoming, type Outgoing } from './exchange.js';
 import { whyForbidden } from './forbidden.js';
-import { isWhole, Request, type RequestInit, Response, sourceOf, takeBody } from './messages.js';
+import {
+  isWhole,
+  REDIRECT_STATUSES,
+  Request,
+  type RequestInit,
+  Response,
+  sourceOf,
+  takeBody,
+  withImmutableHeaders,
+} from './messages.js';
 
 /** The limit of Node's `fetch`. */
 const MAX_REDIRECTS = 20;
@@ -20,8 +30,8 @@ export async function fetchOver(net: Endpoint, input: unknown, init?: RequestIni
     const { status, body, $statusText, $headers } = await exchange(net, sent, signal);
     const response = new Response(sourceOf(body), { status, statusText: $statusText, headers: $headers });
     const location = response.headers.get('location');
-    if (location === null || ![301, 302, 303, 307, 308].includes(status) || redirect === 'manual') {
-      return Object.assign(response, { url: sent.url, redirected: redirects > 0, type: 'basic' });
+    if (location === null || !REDIRECT_STATUSES.includes(status) || redirect === 'manual') {
+      return Object.assign(withImmutableHeaders(response), { url: sent.url, redirected: redirects > 0, type: 'basic' });
     }
     if (!isWhole(body)) void body.cancel().catch(() => {});
     // A stream cannot be sent again.
@@ -42,7 +52,10 @@ function addImpliedHeaders({ cache, mode, headers }: Request): void {
 }
 
 function redirected(request: Outgoing, status: number, location: string): Outgoing {
-  const { href: url, origin } = new URL(location, request.url);
+  const target = URL.parse(location, request.url);
+  if (target === null || !/^https?:$/.test(target.protocol) || hasCredentials(target))
+    throw new TypeError('fetch failed', { cause: new Error('invalid location of a redirect') });
+  const { href: url, origin } = target;
   const isSameOrigin = origin === new URL(request.url).origin;
   const $headers = request.$headers.filter(([name]) => isSameOrigin || !/^(authorization|cookie)$/.test(name));
   const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';

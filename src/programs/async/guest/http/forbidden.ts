@@ -1,4 +1,5 @@
 // The requests that Node's `fetch` rejects before it connects.
+import { isFieldText, isToken } from './arguments.js';
 
 /** The ports of other protocols, which the Fetch standard calls bad ports. */
 const BAD_PORTS = new Set(
@@ -17,9 +18,11 @@ export function whyForbidden(port: string, headers: readonly (readonly [string, 
     if (name === 'expect') return error('expect header not supported', 'NotSupportedError', 'UND_ERR_NOT_SUPPORTED');
     const isOwnedByClient =
       name === 'connection'
-        ? !value.split(',').every((token) => /^[\w!#$%&'*+.^`|~-]+$/.test(token.trim()))
+        ? !value.split(',').every((token) => isToken(token.trim()))
         : /^(keep-alive|upgrade|transfer-encoding)$/.test(name);
-    if (isOwnedByClient) return error(`invalid ${name} header`, 'InvalidArgumentError', 'UND_ERR_INVALID_ARG');
+    const isMalformed = !isFieldText(value) || (name === 'content-length' && !/^\d+$/.test(value));
+    if (isOwnedByClient || isMalformed)
+      return error(`invalid ${name} header`, 'InvalidArgumentError', 'UND_ERR_INVALID_ARG');
   }
   return null;
 }

@@ -1,34 +1,62 @@
 import { AbortSignal } from '../events.js';
 import { FormData, multipartOf } from '../web/form-data.js';
+import {
+  checkRequestInit,
+  checkRequestMode,
+  headerName,
+  headerPairs,
+  headerValue,
+  isFieldText,
+  parsedUrl,
+  requestMethod,
+  requestUrl,
+} from './arguments.js';
 import { Blob, BodySource, type ByteStream, type Content, readAll, toBytes } from './body.js';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 type HeadersInit = Iterable<readonly string[]> | Readonly<Record<string, unknown>>;
 
+export const REDIRECT_STATUSES: readonly number[] = [301, 302, 303, 307, 308];
+
+const immutableHeaders = new WeakSet<Headers>();
+
+/** A program cannot change the headers of a response that it has fetched. */
+export function withImmutableHeaders(response: Response): Response {
+  immutableHeaders.add(response.headers);
+  return response;
+}
+
 export class Headers {
   #list: HeaderList = [];
 
   constructor(init: HeadersInit = []) {
-    const entries = Symbol.iterator in init ? (init as Iterable<readonly string[]>) : Object.entries(init);
-    for (const [name, value] of entries) this.append(name!, value);
+    for (const [name, value] of headerPairs(init)) this.append(name as string, value);
   }
 
   append(name: string, value: unknown): void {
-    this.#list = [...this.#list, [normalized(name), String(value).trim()]];
+    this.#change([...this.#list, [headerName(name), headerValue(value)]]);
   }
 
   set(name: string, value: unknown): void {
-    this.delete(name);
-    this.append(name, value);
+    this.#change([...this.#without(headerName(name)), [headerName(name), headerValue(value)]]);
   }
 
   delete(name: string): void {
-    this.#list = this.#list.filter(([each]) => each !== normalized(name));
+    this.#change(this.#without(headerName(name)));
+  }
+
+  #without(name: string): HeaderList {
+    return this.#list.filter(([each]) => each !== name);
+  }
+
+  #change(list: HeaderList): void {
+    if (immutableHeaders.has(this)) throw new TypeError('immutable');
+    this.#list = list;
   }
 
   get(name: string): string | null {
-    const values = this.#valuesOf(normalized(name));
-    return values.length === 0 ? null : values.join(normalized(name) === 'cookie' ? '; ' : ', ');
+    const values = this.#valuesOf(headerName(name));
+    return values.length === 0 ? null : values.join(headerName(name) === 'cookie' ? '; ' : ', ');
   }
 
   has(name: string): boolean {
@@ -68,11 +96,6 @@ export class Headers {
   [Symbol.iterator](): Generator<[string, string]> {
     return this.entries();
   }
-}
-
-function normalized(name: string): string {
-  if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) throw new TypeError(`"${name}" is an invalid header name.`);
-  return String(name).toLowerCase();
 }
 
 /** Consumes the body of a request or response. */
@@ -181,25 +204,25 @@ export class Request extends Body {
   declare readonly cache: string;
   declare readonly mode: string;
 
-  constructor(input: unknown, init: RequestInit = {}) {
+  constructor(input: unknown, given?: RequestInit | null) {
+    const init = given ?? {};
+    checkRequestInit(init);
     const base = input instanceof Request ? input : undefined;
-    super(init.body ?? (base && sourceOf(takeBody(base))), init.headers ?? base?.headers);
-    try {
-      this.url = new URL(base?.url ?? String(input)).href;
-    } catch {
-      throw new TypeError(`Failed to parse URL from ${input}`);
-    }
-    const method = init.method ?? base?.method ?? 'GET';
-    this.method = /^(delete|get|head|options|post|put)$/i.test(method) ? method.toUpperCase() : method;
+    const headers = init.headers === undefined ? base?.headers : init.headers;
+    super(init.body ?? (base && sourceOf(takeBody(base))), headers);
+    this.url = base?.url ?? requestUrl(input);
+    this.method = init.method === undefined ? (base?.method ?? 'GET') : requestMethod(init.method);
     this.signal = init.signal ?? base?.signal ?? new AbortSignal();
     this.redirect = init.redirect ?? base?.redirect ?? 'follow';
     for (const [name, usual] of Object.entries(BROWSER_SETTINGS))
       Reflect.set(this, name, Reflect.get(init, name) ?? Reflect.get(base ?? {}, name) ?? usual);
+    checkRequestMode(this);
     if (this.hasBody && ['GET', 'HEAD'].includes(this.method)) {
       throw new TypeError('Request with GET/HEAD method cannot have body.');
     }
-    if (Symbol.asyncIterator in Object(init.body) && init.duplex === undefined)
-      throw new TypeError('RequestInit: duplex option is required when sending a body.');
+    if (!(Symbol.asyncIterator in Object(init.body))) return;
+    if (init.keepalive) throw new TypeError('keepalive');
+    if (init.duplex === undefined) throw new TypeError('RequestInit: duplex option is required when sending a body.');
   }
 
   get [Symbol.toStringTag](): string {
@@ -235,6 +258,7 @@ export class Response extends Body {
       throw new TypeError(`Response constructor: Invalid response status code ${this.status}`);
     }
     this.statusText = init?.statusText ?? '';
+    if (!isFieldText(this.statusText)) throw new TypeError('Invalid statusText');
     this.ok = this.status < 300;
   }
 
@@ -243,16 +267,21 @@ export class Response extends Body {
   }
 
   clone(): Response {
-    return Object.assign(new Response(this.clonedBody(), this), { url: this.url, redirected: this.redirected });
+    const copy = Object.assign(new Response(this.clonedBody(), this), { url: this.url, redirected: this.redirected });
+    return immutableHeaders.has(this.headers) ? withImmutableHeaders(copy) : copy;
   }
 
   static json(value: unknown, init?: ResponseInit): Response {
-    const response = new Response(sourceOf(JSON.stringify(value)), init);
+    const text = JSON.stringify(value);
+    if (text === undefined) throw new TypeError('Value is not JSON serializable');
+    const response = new Response(sourceOf(text), init);
     if (!response.headers.has('content-type')) response.headers.set('content-type', 'application/json');
     return response;
   }
 
   static redirect(url: unknown, status = 302): Response {
-    return new Response(null, { status, headers: { location: new URL(String(url)).href } });
+    const location = parsedUrl(url).href;
+    if (!REDIRECT_STATUSES.includes(Number(status))) throw new RangeError(`Invalid status code ${status}`);
+    return withImmutableHeaders(new Response(null, { status, headers: { location } }));
   }
 }

@@ -1,5 +1,35 @@
 import { DOMException } from '../events.js';
+import { Blob } from '../http/body.js';
 import { refuseOptions } from '../missing.js';
+import { File } from './form-data.js';
+
+/** The tags of the objects whose state is hidden in the engine, or that Node marks as not cloneable. */
+const UNCLONEABLE = new RegExp(
+  `^(${[
+    'URL|URLSearchParams|Headers|Request|Response|FormData|MessageEvent|(Readable|Writable|Transform)Stream',
+    'Promise|Symbol|Weak(Map|Set|Ref)|FinalizationRegistry|(Async)?(Generator|DisposableStack)',
+    '.+ Iterator|Iterator Helper|(Temporal|Intl)\\..+',
+  ].join('|')})$`,
+);
+const ERROR_CLASSES = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError];
+const BOXES = [Boolean, Number, String, BigInt];
+
+function refuse(what: string): never {
+  throw new DOMException(`${what} could not be cloned.`, 'DataCloneError');
+}
+
+/** Copies an object that refers to no other. Returns undefined for any other object. */
+function copyOfLeaf(value: object): object | undefined {
+  if (value instanceof Date) return new Date(value.getTime());
+  if (value instanceof RegExp) return new RegExp(value);
+  if (value instanceof ArrayBuffer) return value.slice(0);
+  if (value instanceof File) return new File([value], value.name, value);
+  if (value instanceof Blob) return new Blob([value], value);
+  if (value instanceof DOMException) return new DOMException(value.message, value.name);
+  if (BOXES.some((Box) => value instanceof Box)) return Object(value.valueOf());
+  // A copy would share the memory.
+  return Reflect.get(value, Symbol.toStringTag) === 'SharedArrayBuffer' ? value : undefined;
+}
 
 /**
  * Implements `structuredClone`, without transferable objects. The host's implementation would create the copies in the
@@ -9,29 +39,23 @@ export function structuredClone(root: unknown, options?: object): unknown {
   refuseOptions('structuredClone', options);
   const copies = new Map<object, unknown>();
   const clone = (value: unknown): unknown => {
-    if (typeof value === 'function' || typeof value === 'symbol' || value instanceof Promise) {
-      throw new DOMException(
-        `A ${value instanceof Promise ? 'promise' : typeof value} could not be cloned.`,
-        'DataCloneError',
-      );
-    }
+    if (typeof value === 'function' || typeof value === 'symbol') refuse(`A ${typeof value}`);
     if (typeof value !== 'object' || value === null) return value;
-    if (/^Temporal\./.test(String(Reflect.get(value, Symbol.toStringTag))))
-      throw new DOMException('A Temporal object could not be cloned.', 'DataCloneError');
+    const tag = String(Reflect.get(value, Symbol.toStringTag));
+    if (UNCLONEABLE.test(tag)) refuse(`[object ${tag}]`);
     if (copies.has(value)) return copies.get(value);
     const keep = <Copy>(copy: Copy) => {
       copies.set(value, copy);
       return copy;
     };
-    if (value instanceof Date) return keep(new Date(value.getTime()));
-    if (value instanceof RegExp) return keep(new RegExp(value));
-    if (value instanceof ArrayBuffer) return keep(value.slice(0));
+    const leaf = copyOfLeaf(value);
+    if (leaf !== undefined) return keep(leaf);
     if (ArrayBuffer.isView(value)) {
-      const View = Reflect.get(globalThis, Reflect.get(value, Symbol.toStringTag));
+      const View = Reflect.get(globalThis, tag);
       return keep(new View(clone(value.buffer), value.byteOffset, Reflect.get(value, 'length') ?? value.byteLength));
     }
     if (value instanceof Error) {
-      const Kind = [RangeError, SyntaxError, TypeError].find((each) => value instanceof each) ?? Error;
+      const Kind = ERROR_CLASSES.find(({ name }) => name === value.name) ?? Error;
       const copy = keep(Object.assign(new Kind(value.message), { stack: value.stack }));
       if ('cause' in value)
         Object.defineProperty(copy, 'cause', { value: clone(value.cause), writable: true, configurable: true });

@@ -1,5 +1,5 @@
 import { TraceMap } from '@jridgewell/trace-mapping';
-import type { AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
+import type { AnyNode, AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
 import { loadWalker } from '../../../../environment/build-tools.js';
 import type { ProgramInfo } from '../../port.js';
 import { Bindings, nameOf, parse } from '../bindings.js';
@@ -75,6 +75,7 @@ export function instrument(
         ...withoutNaming(node, code),
         ...withNodeResolution(node),
         ...withRequiredExports(node),
+        ...asImport(node, ancestors),
         ...refusingResolve(node),
         ...withGeneratorPrototypes(node.arguments.at(-1)),
       );
@@ -104,6 +105,16 @@ function withNodeResolution({ callee }: CallExpression): readonly Edit[] {
 /** The bundler's helper for a `require` of an ES module always returns its namespace. */
 function withRequiredExports({ callee, start, end }: CallExpression): readonly Edit[] {
   return nameOf(callee) === '__toCommonJS' ? [insertion(start, '__system.requiredExports('), insertion(end, ')')] : [];
+}
+
+/** The bundler turns an `import()` that it cannot resolve into `Promise.resolve().then(() => __toESM(__require(name)))`. */
+function asImport({ callee }: CallExpression, ancestors: readonly AnyNode[]): readonly Edit[] {
+  if (nameOf(callee) !== '__require') return [];
+  const [outer, , inner] = ancestors
+    .slice(-4)
+    .map((node) => (node.type === 'CallExpression' ? nameOf(node.callee) : ''));
+  const isImport = outer === 'then' && inner === '__toESM';
+  return isImport ? [{ start: callee.start, end: callee.end, text: '__system.import' }] : [];
 }
 
 /** The bundler turns `import.meta` into plain data, under names such as `define_import_meta_default`. */
