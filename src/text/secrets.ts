@@ -47,6 +47,10 @@ const ADJACENT_PIECES = new RegExp(`(${PLACEHOLDER})${PIECE_MARK}(?:\\1${PIECE_M
 const FOLDED_SPACES = [/\s+/g, /[^\S\p{Control}]+/gu];
 const JSON_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/g;
 const ODD_BACKSLASHES_AT_END = /(?<!\\)(?:\\\\)*\\$/;
+/** What ends in a letter or digit, but is no part of the next word: an escape, a colour code, or an option such as `-p`. */
+const BEFORE_WORD = String.raw`\\[bfnrt]|\\(?:x|u00)[\da-fA-F]{2}|%[\dA-F]{2}|\[[\d;]*[mK]|(?<![\w-])-[A-Za-z]`;
+/** Beside an ellipsis, half of a short secret is masked, but no less than this. */
+const SHORTEST_HALF = 4;
 const BITS_PER_BYTE = 8;
 const BITS_PER_BASE64_DIGIT = 6;
 const OMITTED = '(omitted)';
@@ -63,12 +67,16 @@ interface Form extends Secret, Anchored {
 interface Matcher {
   readonly index: AnchorIndex<Form>;
   readonly shortenedKeys: ShortenedKeys;
+  /** The forms of which half is shorter than `SHORTEST_PART`. */
+  readonly shortForms: readonly Form[];
   /** Returns the forms that contain the characters beside a cut, the longest first. */
   formsWith(edge: string): readonly Form[];
 }
 
 const formsByValue = new Map<string, Form>();
 const keysByValue = new Map<string, Key>();
+/** What remains of URLs and connection strings without their credentials. */
+const addresses = new Set<string>();
 const publicNames = new Set<string>();
 const publicTexts = new Set<string>();
 /** The matcher is built on first use after each change. */
@@ -82,8 +90,20 @@ export function addSecrets(secrets: readonly Secret[]): void {
     for (const value of keys.flatMap((key) => [key, withoutNumbers(key)]).filter(isDistinctive))
       keysByValue.getOrInsert(value, { name: secret.name, value });
   }
+  for (const address of addressesAmong(secrets)) addresses.add(address);
   cache.matcher = null;
   cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
+}
+
+/** The credentials within the variable `NAME` are the secrets `NAME:password` and `NAME:part`. */
+function addressesAmong(secrets: readonly Secret[]): readonly string[] {
+  const parts = secrets.filter(({ name }) => name.includes(':')).sort((a, b) => b.value.length - a.value.length);
+  return secrets.flatMap(({ name, value }) => {
+    const credentials = parts.filter((part) => part.name.startsWith(`${name}:`) && value.includes(part.value));
+    const hasPassword = credentials.some((part) => part.name.endsWith(':password'));
+    const isAddress = hasPassword || (credentials.length > 0 && value.includes('://'));
+    return isAddress ? [credentials.reduce((rest, part) => rest.replaceAll(part.value, '\n'), value)] : [];
+  });
 }
 
 /** Whether a text is unlikely to occur by chance within another word or number. */
@@ -91,11 +111,11 @@ export function isDistinctive(text: string): boolean {
   return text.length >= SHORTEST_PART && !/^\d+$/.test(text);
 }
 
-/** Makes the pattern of a short secret or a number match only a whole word. An escape such as `\n` or `%20` ends a word. */
+/** Makes the pattern of a short secret or a number match only a whole word. */
 export function delimited(value: string, pattern: string): string {
   if (isDistinctive(value)) return pattern;
   const word = value.length >= SHORTEST_PART ? String.raw`\d` : String.raw`[A-Za-z\d]`;
-  const before = /^[A-Za-z\d]/.test(value) ? String.raw`(?<=^|(?!${word})[^]|\\[nrt]|%[\dA-F]{2})` : '';
+  const before = /^[A-Za-z\d]/.test(value) ? `(?<=^|(?!${word})[^]|${BEFORE_WORD})` : '';
   return before + pattern + (/[A-Za-z\d]$/.test(value) ? `(?!${word})` : '');
 }
 
@@ -209,7 +229,8 @@ export function withoutOwnWords(text: string, show: Show = (placeholder) => plac
   if (!cache.hasOwnWords) return text;
   cache.matcher ??= createMatcher();
   // Such a word may be a part of a longer secret, which could no longer be found afterwards. So all are masked now.
-  return cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText) ? withNames(text, 'program', show) : text;
+  const mayHaveOne = text.includes('…') || cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText);
+  return mayHaveOne ? withNames(text, 'program', show) : text;
 }
 
 export function withoutOwnWordsInBytes(bytes: string): string {
@@ -269,7 +290,29 @@ function withNamesOfWhole(text: string, place: TextKind, show: Show): string {
     .toSorted(longestFirst)
     .reduce((rest, form) => withoutForm(rest, form, place, show), text)
     .replace(ADJACENT_PIECES, '$1');
-  return withoutCutSecrets(masked, maskingWith(cache.matcher, show));
+  const withoutLongParts = withoutCutSecrets(masked, maskingWith(cache.matcher, show));
+  if (!text.includes('…')) return withoutLongParts;
+  return cache.matcher.shortForms
+    .filter(({ isOwnText }) => !isOwnText || place === 'program')
+    .reduce((rest, form) => withoutHalf(rest, form, show), withoutLongParts);
+}
+
+/** Masks the start or the end of a short secret that splitbrain has cut, if that is at least half of it. */
+function withoutHalf(text: string, { name, value }: Form, show: Show): string {
+  const shown = (found: string) => show(placeholderOf(name), found);
+  const word = (part: string) => delimited(part, RegExp.escape(part));
+  let rest = text;
+  for (let length = value.length - 1; length >= Math.max(SHORTEST_HALF, value.length / 2); length--) {
+    const [start, end] = [value.slice(0, length), value.slice(-length)];
+    if (rest.includes(`${start}…`)) rest = rest.replace(new RegExp(`${word(start)}(?=…)`, 'g'), shown);
+    if (rest.includes(`…${end}`)) rest = rest.replace(new RegExp(`(?<=…)${word(end)}`, 'g'), shown);
+  }
+  return rest;
+}
+
+/** Whether a text is from a secret URL or connection string, but is outside its credentials, such as the host. */
+export function isPartOfAddress(text: string): boolean {
+  return addresses.values().some((address) => address.includes(text));
 }
 
 /** Masks the start of a secret with which a text ends, for a text that is cut without an ellipsis. */
@@ -327,7 +370,8 @@ function createMatcher(): Matcher {
     edge.length < SHORTEST_PART
       ? []
       : byEdge.getOrInsertComputed(edge, () => forms.filter(({ value }) => value.includes(edge)));
-  return { index: new AnchorIndex(forms), shortenedKeys, formsWith };
+  const shortForms = forms.filter(({ encoding, value }) => encoding === 'text' && value.length < 2 * SHORTEST_PART);
+  return { index: new AnchorIndex(forms), shortenedKeys, shortForms, formsWith };
 }
 
 /** One secret may contain another. */

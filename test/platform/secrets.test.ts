@@ -15,6 +15,7 @@ import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
 import { junitDocument } from '../../src/report/reporters/junit.js';
 import { hang, wrap } from '../../src/report/terminal/text.js';
+import { withoutSplitSecrets } from '../../src/runner/recording/split-secrets.js';
 import { causeOfException } from '../../src/text/causes.js';
 import { quotedText } from '../../src/text/commands.js';
 import { jsonText, printable, visible } from '../../src/text/display.js';
@@ -56,6 +57,15 @@ describe('a secret', () => {
     ...['API_URL=https://api.example.com:8443/v2/orders', 'DB=postgres://10.0.0.1/shop?sslmode=disable'],
     ...['DATA=/var/lib/k8s/orders', 'KEY_FILE=./certs/server.pem', 'TOKEN_URL=https://login/oauth', 'AUTHOR=somebody'],
     ...['BROKERS=kafka1:9092,kafka2:9092', 'MAX_TOKENS=100', 'TOKEN_TTL=86400000', 'REQUIRE_PASSWORD=false'],
+    ...[
+      'COOKIE_DOMAIN=example.com',
+      'OTP_DIGITS=6',
+      'COUNTRY_CODE=44',
+      'BYPASS=cache',
+      'MEMORY=512MiB',
+      'IMAGE=Node26',
+    ],
+    ...['COOKIE=true', 'MODE=primary # or backup'],
   ])('is not the plain value of %s', (line) => {
     expect(isMasked(line)).toBe(false);
   });
@@ -71,6 +81,8 @@ describe('a secret', () => {
       'LINK=https://maps/?key=marmalade',
     ],
     ...['TOKEN_URL=https://login/4eC39HqLyjWDarjt', 'DB=postgres://app:pw@db/shop'],
+    ...['DB_PW=tulipwood', 'DBPASS=larch', 'OTP_CODE=906142', 'DOOR_PASSCODE=771204', 'CARD_CVV=739'],
+    ...['RABBITMQ_ERLANG_COOKIE=snowdrop', 'ADMIN=Xk9#mQ2'],
   ])('is the value of %s', (line) => {
     expect(isMasked(line)).toBe(true);
   });
@@ -79,6 +91,32 @@ describe('a secret', () => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', 'DB_PASSWORD=hunter7\nDB=redis://:qwxz9@db'), []);
     const masked = '${DB_PASSWORD} hunter77 a\\n${DB_PASSWORD} %20${DB:password}';
     expect(withoutSecrets(String.raw`hunter7 hunter77 a\nhunter7 %20qwxz9`)).toBe(masked);
+  });
+
+  it.each([
+    ['\x1b[1;31mwombat7\x1b[0m', '\x1b[1;31m${DB_PW}\x1b[0m'],
+    [String.raw`\u0000wombat7`, '\\u0000${DB_PW}'],
+    ['mysql -pwombat7', 'mysql -p${DB_PW}'],
+    ['sends womba… and …mbat7', 'sends ${DB_PW}… and …${DB_PW}'],
+    ['wom… awomba… womba a-pwombat7', 'wom… awomba… womba a-pwombat7'],
+    ['Yk8#nR3', '${ROOT_PW}'],
+  ])('that is short is masked after a code or an option, and beside a cut: %j', (text, masked) => {
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', 'DB_PW=wombat7\nROOT_PW=Yk8#nR3'), []);
+    expect(withoutSecrets(text)).toBe(masked);
+  });
+
+  it('that two segments split leaves the words of its URL and the placeholders in other rows', () => {
+    const url = 'mongodb://app:Vx7kLm2QpZr4Tw@db:27017/warehouse';
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `MONGO_PW=Vx7kLm2QpZr4Tw\nWAREHOUSE_URL=${url}`), []);
+    const logged = (text: string) => ({ timeUs: 0, kind: 'console:output', text });
+    const sent = ($bytes: string, $seq: number) => ({ timeUs: 0, kind: 'send', message: { $seq, data: { $bytes } } });
+    const plain = 'the warehouse is empty, says mongodb://, at ${WAREHOUSE_URL}';
+    for (let cut = 1; cut < url.length; cut++) {
+      const pieces = [url.slice(0, cut), url.slice(cut)];
+      const [first, ...rest] = withoutSplitSecrets([logged(plain), ...pieces.map(sent), ...pieces.map(logged)]);
+      expect(first).toEqual(logged(plain));
+      expect(JSON.stringify(rest)).not.toMatch(/Vx7kLm2Q|2QpZr4Tw/);
+    }
   });
 
   it.each([

@@ -6,6 +6,8 @@ import { isFile } from '../../environment/files.js';
 import type { Secret } from '../../text/secrets.js';
 
 const DOTENV = /^\.env(\.(?!example$|sample$|template$).+)?$/;
+/** Node ends an unquoted value at any `#`, whereas a shell and Docker keep one that follows no space. */
+const WITH_HASH = /^(?:export +)?(\w+)=([^\s"'`#]+#\S+)/gm;
 
 /** Returns the variables of the `.env` files in some directories and their parents in the project, the nearest first. */
 export function dotenvVariables(directories: readonly string[]): readonly Secret[] {
@@ -25,8 +27,13 @@ function variablesIn(directory: string): readonly Secret[] {
   return files
     .filter(isFile)
     .sort()
-    .flatMap((file) => orNothing(() => Object.entries(parseEnv(readFileSync(file, 'utf8')))))
-    .map(([name, value = '']) => ({ name, value }));
+    .flatMap((file) => orNothing(() => variablesInText(readFileSync(file, 'utf8'))));
+}
+
+function variablesInText(text: string): readonly Secret[] {
+  const ofNode = Object.entries(parseEnv(text)).map(([name, value = '']) => ({ name, value }));
+  const ofShell = Array.from(text.matchAll(WITH_HASH), (match) => ({ name: match[1]!, value: match[2]! }));
+  return [...ofNode, ...ofShell];
 }
 
 /** A program cannot read what this process cannot read, so it cannot leak it either. */

@@ -3,8 +3,15 @@ import { isDistinctive, type Secret } from '../../text/secrets.js';
 import { passwordsIn, withParts } from './parts.js';
 
 /** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey` or `TOKEN_2`, after `wordsOf`. */
-const CREDENTIAL = /(password|passwd|passphrase|secret|token|credentials?|\b(pass|pwd|pin)|\w key|apikey)( ?\d+)?$/;
-const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|webhook|\bsig(nature)?\b|\bpin\b/;
+const CREDENTIAL = new RegExp(
+  `(${[
+    'pass(word|wd|phrase|code)|(?<!by|com)pass|pwd?|secret|token|credentials?',
+    String.raw`\w key|(api|master)key|\b(psk|salt|pepper|mnemonic|cookie)`,
+    String.raw`\b(pin|[th]?otp|cv[vc])( code)?|\b(access|auth|recovery|security|verification|mfa|2fa) code`,
+  ].join('|')})( ?\\d+)?$`,
+);
+/** A word that suggests a credential wherever it is in a name. */
+const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|webhook|\b(sig(nature)?|pin|pw)\b/;
 /** The key of a record, and a setting that is about a credential, such as `TOKEN_URL`. */
 const NO_CREDENTIAL = new RegExp(
   [
@@ -18,6 +25,8 @@ const NO_CREDENTIAL = new RegExp(
 const SWITCH = /^(true|false|yes|no|on|off|0|1|)$/i;
 /** A number, or a list of numbers such as ports or IP addresses. */
 const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
+/** A short password mixes both cases and digits. So does a quantity such as `512MiB`, which starts with its number. */
+const MIXED = /^(?=.*[a-z])(?=.*[A-Z])(?=.*\d)(?![\d.]+[A-Za-z/]+$)\S{6,}$/;
 
 const SCHEME = /^([a-z][a-z\d+]*:)+\/\//;
 const PORT = /:\d{1,5}(?=$|[/,?])/g;
@@ -39,16 +48,17 @@ function wordsOf(name: string): string {
 /** Whether a name suggests a credential. The value is then masked, even if it is an ordinary word. */
 export function isSensitiveName(name: string): boolean {
   const words = wordsOf(name);
-  return SENSITIVE.test(words) && !NO_CREDENTIAL.test(words);
+  return (SENSITIVE.test(words) || CREDENTIAL.test(words)) && !NO_CREDENTIAL.test(words);
 }
 
 export function isCredential({ name, value }: Secret): boolean {
   return isSensitiveName(name) || passwordsIn(value).length > 0;
 }
 
-/** A short value or a number is masked only if its name leaves no doubt. `MAX_TOKENS=100` is a setting. */
+/** A short value or a number is masked only if its name or its form leaves no doubt. `MAX_TOKENS=100` is a setting. */
 export function canBeSecret(secret: Secret): boolean {
   const { name, value } = secret;
+  if (MIXED.test(value) && !isPlain(secret)) return true;
   if (!isDistinctive(value) || NUMBERS.test(value))
     return isSensitiveName(name) && CREDENTIAL.test(wordsOf(name)) && !SWITCH.test(value.trim());
   return isSensitiveName(name) || name.includes(':') || !isPlain(secret);

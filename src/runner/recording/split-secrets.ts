@@ -1,6 +1,7 @@
 // TCP cuts a byte stream into segments, and may cut a secret in two. No search of one row would find it, so each stream
 // is masked as a whole. The receiver may also have logged or stored each piece, so the pieces are masked in every row.
 import {
+  isPartOfAddress,
   SHORTEST_PART,
   withoutSecretsInBytes,
   withoutSecretsOfProgram,
@@ -36,7 +37,7 @@ export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRo
     const alone = withoutWholeSecretsInBytes(part.bytes);
     if (masked === alone) continue;
     for (const row of part.rows) maskedBytes.set(row, masked);
-    pieces.push(...differingRuns(alone, masked));
+    pieces.push(...differingRuns(alone, masked).map(([start, end]) => part.bytes.slice(start, end)));
   }
   if (maskedBytes.size === 0) return rows;
   const withoutPieces = maskingOf(pieces);
@@ -83,17 +84,17 @@ function maskedParts(stream: Stream): readonly (readonly [Part, masked: string])
   });
 }
 
-/** Returns the parts of a text that differ in its masked form. A placeholder may equal its secret in a few places. */
-function differingRuns(text: string, masked: string): readonly string[] {
+/** Returns the ranges in which a text differs from its masked form. A placeholder may equal its secret in a few places. */
+function differingRuns(text: string, masked: string): readonly (readonly [start: number, end: number])[] {
   const marks = Array.from({ length: text.length }, (_, at) => (text[at] === masked[at] ? '=' : 'x')).join('');
-  return Array.from(marks.matchAll(/x(={0,3}x)*/g), ({ index, 0: run }) => text.slice(index, index + run.length));
+  return Array.from(marks.matchAll(/x(={0,3}x)*/g), ({ index, 0: run }) => [index, index + run.length]);
 }
 
 /** Returns a function that masks every part of the pieces that is long enough to be recognised. */
 function maskingOf(pieces: readonly string[]): (text: string) => string {
   const windowsOf = (text: string) =>
     Array.from({ length: text.length - SHORTEST_PART + 1 }, (_, at) => text.slice(at, at + SHORTEST_PART));
-  const known = new Set(pieces.flatMap(windowsOf));
+  const known = new Set(pieces.flatMap(windowsOf).filter((window) => !isPartOfAddress(window)));
   return (text) => {
     const characters = text.split('');
     for (const [at, window] of windowsOf(text).entries())
