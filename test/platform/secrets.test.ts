@@ -108,8 +108,13 @@ describe('a secret', () => {
   it('that two segments split leaves the words of its URL and the placeholders in other rows', () => {
     const url = 'mongodb://app:Vx7kLm2QpZr4Tw@db:27017/warehouse';
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `MONGO_PW=Vx7kLm2QpZr4Tw\nWAREHOUSE_URL=${url}`), []);
-    const logged = (text: string) => ({ timeUs: 0, kind: 'console:output', text });
-    const sent = ($bytes: string, $seq: number) => ({ timeUs: 0, kind: 'send', message: { $seq, data: { $bytes } } });
+    const logged = (text: string) => ({ timeUs: 0, node: 'n1', kind: 'console:output', text });
+    const sent = ($bytes: string, $seq: number) => ({
+      timeUs: 0,
+      node: 'n1',
+      kind: 'send',
+      message: { $seq, data: { $bytes } },
+    });
     const plain = 'the warehouse is empty, says mongodb://, at ${WAREHOUSE_URL}';
     for (let cut = 1; cut < url.length; cut++) {
       const pieces = [url.slice(0, cut), url.slice(cut)];

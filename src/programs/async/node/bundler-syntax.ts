@@ -75,7 +75,7 @@ function importProblem(found: Import, importer: string, directory: string): stri
   const { kind, original: name, path, external } = found;
   const isImport = kind === 'import-statement' || kind === 'dynamic-import';
   if (!isImport || external || name === undefined || name.includes('*') || path.startsWith(`${VIRTUAL}:`)) return null;
-  if (path.endsWith('.json') && found.with?.type !== 'json') return `imports '${name}' without { type: 'json' }`;
+  if (path.endsWith('.json') && found.with?.type === undefined) return `imports '${name}' without { type: 'json' }`;
   const literal = name.startsWith('.')
     ? fileURLToPath(new URL(name, pathToFileURL(importer)))
     : fileInPackage(name, resolve(directory, path));
