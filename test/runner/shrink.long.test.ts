@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../src/api/index.js';
 import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
+import { ending, passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
 import { registryWith } from '../../src/protocols/registry-with.js';
 import type { Failing } from '../../src/report/results/shrinking.js';
@@ -12,6 +12,12 @@ it('rounds the time of a fault, but never up to settle, where the fault would en
   const document = { run: { for: '100ms' }, faults: [{ at: '65300us', crash: 'n1' }] };
   const times = [...rounderTimes({ document } as unknown as Failing)].map(({ faults }) => faults);
   expect(times).toEqual([[{ at: '70ms', crash: 'n1' }], [{ at: '65ms', crash: 'n1' }]]);
+});
+
+it('ends the windows of a nemesis with the run, because a later window makes the scenario invalid', () => {
+  const during = (...between: string[]) => ({ times: 1, crash: 'any', between });
+  const nemesis = [during('0s', '1s'), during('1s', '3s'), during('3s', 'end'), { every: '1s', crash: 'any' }];
+  expect(ending({ nemesis }, 2_000_000, 0).nemesis).toEqual([nemesis[0], during('1s', 'end'), nemesis[3]]);
 });
 
 it('does not shrink a stall to a cluster that cannot tolerate its permanent fault', () => {
@@ -166,6 +172,38 @@ expect: { always: [linearizable], eventually: [] }
   expect(end).toBe('minimal');
   expect(after.result.virtualTimeUs).toBeLessThan(2_000_000);
   expect((after.document.clients as { count: number }).count).toBeLessThanOrEqual(2);
+});
+
+it('removes earlier faults that only raise the count of a later trigger, if it has a budget', () => {
+  const workUs = 5_000_000;
+  class Fragile extends Node<never> {
+    override onStart() {
+      if (this.now() >= workUs) throw new Error('interrupted');
+      this.mark('started');
+      this.setTimer('Work', workUs - this.now());
+    }
+    onWorkTimeout() {
+      this.mark('started');
+    }
+  }
+  const protocol = defineProtocol<never, 'Work'>({
+    name: 'fragile',
+    about: 'Fails if it restarts after it has started its work.',
+    nodes: 1,
+    node: Fragile,
+    receives: {},
+    timers: { Work: true },
+    marks: { started: 'the node or its work has started' },
+  });
+  const faults = Array.from({ length: 12 }, (_, index) => ({ at: `${300 * (index + 1)}ms`, restart: 'n1' }));
+  const nemesis = [{ when: { mark: 'started' }, chance: '100%', between: ['4s', '6s'], restart: 'n1' }];
+  const document = { scenario: 'late', protocol: 'fragile', run: { for: '8s', settle: '0s' }, faults, nemesis };
+  const source = { file: 'late.yaml', text: JSON.stringify(document), registry: registryWith([protocol]) };
+  const scenario = loadScenarios(source).scenarios[0]!;
+  const search = new ShrinkSearch({ ...source, document, scenario, seed: 1, strict: false, isBudgeted: true });
+  search.run();
+  expect(search.found!.after.result.faults.length).toBeLessThanOrEqual(5);
+  expect(search.found!.end).toBe('minimal');
 });
 
 it('removes needless faults within 60 times the work of a long failing run, if it has a budget', () => {

@@ -1,7 +1,7 @@
 import type { RunResult } from '../../runner/result.js';
 import { workOf } from '../../runner/work.js';
 
-/** Automatic shrinking may cost as much as this many runs of the failing seed. */
+/** Automatic shrinking may cost as much as this many runs of the failing seed, unless the budget is renewed. */
 const BUDGET_RUNS = 60;
 /** A shorter run gets the budget of a run with this much work. */
 const LEAST_RUN_WORK = 5000;
@@ -36,6 +36,11 @@ export class WorkBudget {
   startStage(fraction: number): void {
     this.stageLimit = this.spent + fraction * (this.total - this.spent);
     this.noteGain();
+  }
+
+  /** Grants the whole budget again, for a search whose result is still too large to read. */
+  renew(): void {
+    this.spent = 0;
   }
 
   /** Starts the stage that confirms a result. It expects no gain, so a lack of gains does not end it. */

@@ -4,6 +4,7 @@ import type { Document } from '../../scenario/index.js';
 import { asDuration } from '../../text/written-durations.js';
 import { workloads } from '../../workloads/registry.js';
 import { keySettingsOf } from '../../workloads/workload.js';
+import { withNemesisBetween } from './nemesis-windows.js';
 import { durationOf } from './times.js';
 
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
@@ -149,7 +150,7 @@ export function* earlierEnd(failing: Failing): Generator<Document> {
 export function ending(document: Document, forUs: number, settleUs: number): Document {
   const faults = faultsOf(document).filter(({ at }) => (durationOf(at) ?? 0) < forUs);
   const run = { ...fieldsOf(document.run), for: asDuration(forUs), settle: asDuration(settleUs) };
-  return { ...document, run, faults };
+  return withNemesisBetween({ ...document, run, faults }, 0, forUs);
 }
 
 function* fewerClients({ document }: Failing): Generator<Document> {

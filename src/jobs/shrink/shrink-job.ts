@@ -16,16 +16,16 @@ export interface ShrinkInput {
   readonly maxRuns: number;
   readonly isBudgeted?: boolean | undefined;
   readonly stop?: StopName | undefined;
+  readonly otherProperties?: readonly string[] | undefined;
 }
 
 /** Shrinks a failing seed. Yields each smaller failing scenario. */
 export const shrinkJob: Job<ShrinkInput, Shrunk, Pick<ShrinkSearch, 'found' | 'unshrinkable'>> = function* (
   { scenario, document, registry },
-  { seed, strict, maxRuns, isBudgeted, stop },
+  input,
   control,
 ) {
-  const plan = { document, scenario, seed, strict, registry, file: scenario.file, maxRuns, isBudgeted, stop };
-  const search = new ShrinkSearch(plan);
+  const search = new ShrinkSearch({ ...input, document, scenario, registry, file: scenario.file });
   let latest: Shrunk | null = null;
   for (const turn of search.steps()) {
     const { found } = search;

@@ -16,7 +16,7 @@ import { withMigratedRegression } from '../formats/stored-scenario.js';
 import { type Original, originalText } from './original.js';
 import { type Rerun, rerun } from './rerun.js';
 import type { RerunPlan } from './rerun-plan.js';
-import { hasSameSettings, isSameSystem, signatureOf } from './signature.js';
+import { checksAll, hasSameSettings, isSameSystem, signatureOf } from './signature.js';
 
 /** A failing scenario that may be added to a corpus. */
 export interface Candidate {
@@ -28,6 +28,8 @@ export interface Candidate {
   readonly document: Document;
   readonly property: string;
   readonly cause?: string | undefined;
+  /** Further properties for which the saved scenario must stand. */
+  readonly alsoViolates?: readonly string[] | undefined;
   /** The scenario as YAML, with paths that are relative to the corpus directory. */
   readonly text: string;
 }
@@ -137,12 +139,13 @@ export class Corpus {
 
   private async reproduces(
     file: string,
-    { document, property, cause, text }: Candidate,
+    { document, property, cause, alsoViolates = [], text }: Candidate,
     plan: RerunPlan,
   ): Promise<boolean> {
     try {
       const { text: saved } = await withMigratedRegression({ file, text: readText(file) });
       if (!isSameSystem(signatureOf(saved), signatureOf(text)) || !hasSameSettings(saved, text, document)) return false;
+      if (!checksAll(saved, alsoViolates)) return false;
       if (!this.results.has(file)) await this.rerun([file], plan);
     } catch (error) {
       if (error instanceof UsageError) return false;

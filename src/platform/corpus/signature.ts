@@ -86,6 +86,12 @@ export function hasSameSettings(saved: string, found: string, subject: Document)
   );
 }
 
+/** Whether a scenario lists all of these safety properties. */
+export function checksAll(text: string, properties: readonly string[]): boolean {
+  const listed = [mapOf(documentOf(text).expect).always].flat();
+  return properties.every((property) => listed.includes(property));
+}
+
 function documentOf(text: string): Document {
   const tree = parseYaml(sourceOf('', text, null), new Problems());
   return mapOf(tree === null ? null : dataOf(tree));

@@ -81,6 +81,8 @@ interface ShrinkRunOptions extends Pick<ShrinkOptions, 'maxRuns' | 'timeBudget' 
   readonly isBudgeted?: boolean;
   /** The stop to keep, instead of a violation. */
   readonly stop?: StopName | undefined;
+  /** The safety properties of other failures, which the result also checks if it violates them. */
+  readonly otherProperties?: readonly string[] | undefined;
 }
 
 /** Shrinks a run that has already been loaded. */
@@ -110,7 +112,7 @@ export async function shrinkRun(
 async function search(
   { subject, seed, strict }: Omit<OneRun, 'artifact'>,
   pool: WorkerPool,
-  { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, stop: wanted }: ShrinkRunOptions,
+  { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, stop: wanted, otherProperties }: ShrinkRunOptions,
 ): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
   const usual = capabilitiesOf(subject.scenario.protocol).runsExecutables
     ? DEFAULT_RUNS.programs
@@ -125,7 +127,7 @@ async function search(
     best = shrunk;
     onProgress?.(shrunk);
   };
-  const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
+  const input = { seed, strict, maxRuns, isBudgeted, stop: wanted, otherProperties };
   const end = await pool.run(basicJobs.shrink, subject, input, { signal: stop.signal, onUpdate });
   if (end.kind === 'done') {
     const { found, unshrinkable } = end.result;

@@ -61,6 +61,8 @@ export interface Shrunk {
   readonly after: Failing;
   /** @internal The original scenario with only the violated property, if it still fails in that form. */
   readonly narrowed?: Document | undefined;
+  /** @internal The further safety properties that `after` checks and violates. */
+  readonly alsoViolates?: readonly string[];
   /** The number of runs that shrinking used. */
   readonly runs: number;
   /** Why the search ended. */

@@ -19,6 +19,8 @@ export interface Finding {
   readonly cause?: string;
   /** With `--crash-points`: the faults and file operations that lead to the failure. It tells mistakes with one symptom apart. */
   readonly window?: string;
+  /** Further properties that the scenario checks and violates, and that therefore have no finding of their own. */
+  readonly alsoViolates?: readonly string[];
   readonly message: string;
   /** The seed with which the hunt found this failure. */
   readonly seed: number;

@@ -1,5 +1,6 @@
 import { OutputError } from '../../../environment/write-all.js';
 import { forbiddenMarkOf } from '../../../jobs/shrink/forbidden-marks.js';
+import { isListedSafety } from '../../../jobs/shrink/further-violations.js';
 import { GENERATED, type Subject, subjectOf } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
@@ -56,6 +57,7 @@ export interface Draft extends Failure {
   readonly text: string;
   readonly isShrunk: boolean;
   readonly original?: Original;
+  readonly alsoViolates?: readonly string[];
   /** The number of runs after which shrinking was cut off, or null if it finished. */
   readonly cutOffAfter: number | null;
   readonly signature: Signature;
@@ -69,6 +71,8 @@ interface Shrinking {
   /** A path in the directory in which the scenario will be saved. */
   readonly output: string | undefined;
   readonly stop?: StopName;
+  /** The safety properties that the hunt's failures violate. */
+  readonly otherProperties?: readonly string[];
 }
 
 export interface SavedFindings {
@@ -108,16 +112,24 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
   const drafts: Draft[] = [];
   const waiting = [...failures];
   const lanes = Math.min(plan.pool.size, failures.length);
+  const otherProperties = safetyPropertiesOf(failures);
   const work = async () => {
     while (waiting.length > 0) {
       const leftMs = plan.untilMs - performance.now();
       const fairMs = leftMs / Math.ceil(waiting.length / lanes);
       const budgetMs = Math.max(fairMs, Math.min(leftMs, SHRINK_MS.least));
-      drafts.push(await draftOf(waiting.shift()!, budgetMs, plan));
+      drafts.push(await draftOf(waiting.shift()!, { budgetMs, otherProperties }, plan));
     }
   };
   await Promise.all(Array.from({ length: lanes }, work));
   return saveDrafts(drafts, plan);
+}
+
+function safetyPropertiesOf(failures: readonly Failure[]): readonly string[] {
+  const violations = failures.flatMap(
+    ({ run, property }) => run?.violations.find((each) => each.property === property) ?? [],
+  );
+  return [...new Set(violations.filter(isListedSafety).map(({ property }) => property))];
 }
 
 export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Promise<SavedFindings> {
@@ -132,19 +144,19 @@ export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Pr
   return { findings, areSaved };
 }
 
-async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
+async function draftOf(failure: Failure, shrinking: Omit<Shrinking, 'output'>, plan: FindingsPlan): Promise<Draft> {
   const { run } = failure;
   const { corpus, subject } = plan;
   const output = corpus?.accepts(subject) ? corpus.pathOf(`${subject.scenario.name}.yaml`) : undefined;
   // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
   const artifact = run !== null ? await saveArtifact(run, plan) : null;
-  return { ...(await shrunkDraft(failure, { budgetMs, output }, plan)), artifact };
+  return { ...(await shrunkDraft(failure, { ...shrinking, output }, plan)), artifact };
 }
 
 /** Shrinks a failure or a stop. If time is short, the draft has the whole generated scenario. */
 export async function shrunkDraft(
   failure: Failure,
-  { budgetMs, output, stop }: Shrinking,
+  { budgetMs, output, stop, otherProperties }: Shrinking,
   plan: FindingsPlan,
 ): Promise<Omit<Draft, 'artifact'>> {
   const { seed, run } = failure;
@@ -153,6 +165,7 @@ export async function shrunkDraft(
   const { subject } = generatedFor(seed, plan, isScreening);
   const options = {
     stop,
+    otherProperties,
     timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
     output,
     signal,
@@ -178,6 +191,7 @@ export async function shrunkDraft(
     isShrunk: shrunk !== null,
     signature: signatureOf(text),
     ...(shrunk && { original: { subject, shrunk } }),
+    ...(shrunk?.alsoViolates && { alsoViolates: shrunk.alsoViolates }),
   };
 }
 
@@ -240,12 +254,13 @@ export async function saveRun(
 }
 
 async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<Finding> {
-  const { property, cause, window, message, seed, text, isShrunk, signature, artifact } = draft;
+  const { property, cause, window, alsoViolates, message, seed, text, isShrunk, signature, artifact } = draft;
   const { corpus, subject, pool, strict } = plan;
   const finding = {
     property,
     ...(cause !== undefined && { cause }),
     ...(window !== undefined && { window }),
+    ...(alsoViolates !== undefined && { alsoViolates }),
     message,
     seed,
     needs: signature.needs,
@@ -265,7 +280,7 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
   try {
     const { scenario, document } = subject;
     const names = draft.name === undefined ? { name: scenario.name, alias: subject.derivedFrom } : { name: draft.name };
-    const added = await corpus.add({ ...names, document, property, cause, text }, again);
+    const added = await corpus.add({ ...names, document, property, cause, alsoViolates, text }, again);
     if (draft.original) await saveOriginal(added.file, draft.original, plan);
     const isFinished = added.isKnown || draft.cutOffAfter === null;
     const saved = isFinished
