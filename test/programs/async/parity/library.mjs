@@ -143,6 +143,12 @@ export default {
     for await (const line of readline.createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) lines.push(line);
     return lines;
   },
+  'zlib.crc32': () =>
+    Promise.all(
+      [[''], ['é'], [Uint16Array.of(1, 515), 2 ** 32 - 1], [1], [new ArrayBuffer(1)], ['a', -1]].map((args) =>
+        outcome(() => zlib.crc32(...args)),
+      ),
+    ),
   diagnostics_channel: () => {
     const seen = [];
     channels.subscribe('parity', (...args) => seen.push(args));

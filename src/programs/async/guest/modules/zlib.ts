@@ -1,13 +1,15 @@
 import { Transform, type TransformCallback, type TransformOptions } from 'node:stream';
 import type * as Pako from 'pako';
-import { codedError } from './errors.js';
+import { codedError, invalidType } from './errors.js';
 import { bufferOf, callable, popCallback, system } from './support.js';
+import { integer, UINT32_MAX } from './validate.js';
 
 /** Loaded on first use, because most servers import `node:zlib` and never compress. */
 const pako = (): typeof Pako => require('pako');
 
 const [NO_FLUSH, SYNC_FLUSH, FULL_FLUSH, FINISH] = [0, 2, 3, 4];
 const CHUNK_BYTES = 16_384;
+const CRC_POLYNOMIAL = 0xedb88320;
 const ERRORS: Readonly<Record<number, string>> = {
   2: 'Z_NEED_DICT',
   '-2': 'Z_STREAM_ERROR',
@@ -153,7 +155,24 @@ function attempt(action: () => Buffer): readonly [Error | null, Buffer?] {
   }
 }
 
-const zlib: Record<string, unknown> = {};
+/** The remainder of each byte. Like pako, it is created on first use. */
+let crcTable: Int32Array | undefined;
+
+function remainderOf(byte: number): number {
+  let rest = byte;
+  for (let bit = 0; bit < 8; bit += 1) rest = (rest >>> 1) ^ (rest & 1 ? CRC_POLYNOMIAL : 0);
+  return rest;
+}
+
+function crc32(data: unknown, start: unknown = 0): number {
+  if (data instanceof ArrayBuffer) throw invalidType('data', 'of type string or an instance of TypedArray or DataView');
+  crcTable ??= Int32Array.from({ length: 256 }, (_, byte) => remainderOf(byte));
+  const table = crcTable;
+  const add = (crc: number, byte: number) => table[(crc ^ byte) & 0xff]! ^ (crc >>> 8);
+  return ~bufferOf(data).reduce(add, ~integer(start, 'value', 0, UINT32_MAX)) >>> 0;
+}
+
+const zlib: Record<string, unknown> = { crc32 };
 for (const format of Object.keys(FORMATS) as Format[]) {
   const name = format[0]!.toLowerCase() + format.slice(1);
   const Stream = class extends Zlib {
