@@ -52,15 +52,17 @@ it('hunts a planted bug if no correct scenario is selected, and otherwise prints
 
 it('fails a sweep until the finding is fixed, and stores no position', () => {
   const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
-  const failed = cli('run --hunt --reporter json=report.json');
+  const failed = cli('run --hunt --keep kept --reporter json=report.json');
   expect(failed).toMatchObject({
+    stderr: expect.stringContaining('--keep does not save the findings of --hunt'),
     code: 1,
     stdout: expect.stringContaining('hunt of tests/a.yaml  violates linearizable'),
   });
   expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
   expect(cli('merge report.json').code).toBe(1);
   write('store.js', store({ isDurable: true }));
-  const fixed = cli('run --hunt');
+  const fixed = cli('run --hunt --keep kept');
+  expect(fixed.stderr).not.toContain('--keep');
   expect(fixed).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
   expect(fixed.stderr).not.toContain('store-linearizable.yaml');
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
