@@ -254,7 +254,9 @@ it.each(['own.mjs', 'own.ts'])('createRequire works beside an import assertion i
     import settings from './a.json' assert { type: 'json' };
     const require = createRequire(import.meta.url);
     export default require('./b.cjs') + settings.one;`;
-  const files = { [file]: source, 'a.json': '{ "one": 1 }', 'b.cjs': 'module.exports = 2;' };
+  // Node has removed import assertions, so only a project with a bundler can use them.
+  const manifest = '{ "devDependencies": { "esbuild": "*" } }';
+  const files = { [file]: source, 'a.json': '{ "one": 1 }', 'b.cjs': 'module.exports = 2;', 'package.json': manifest };
   expect(await resultOf(`import sum from './${file}'; assert.equal(sum, 3);`, files)).toEqual(passed);
 });
 
