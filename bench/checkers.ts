@@ -1,7 +1,7 @@
-import { checkLinearizability, type LinearizabilityResult } from '../src/checkers/linearizability/index.js';
-import type { Json, Model } from '../src/models/model.js';
-import { modelNamed } from '../src/models/registry.js';
-import type { HistoryEvent } from '../src/workloads/history.js';
+import { checkLinearizability, type LinearizabilityResult } from '../src/core/checkers/linearizability/index.js';
+import type { Json, Model } from '../src/core/models/model.js';
+import { modelNamed } from '../src/core/models/registry.js';
+import type { HistoryEvent } from '../src/core/workloads/history.js';
 import {
   draws,
   type GeneratorOptions,
@@ -9,7 +9,7 @@ import {
   pick,
   type Random,
   randomOf,
-} from '../test/checkers/linearizability/generate.js';
+} from '../test/core/checkers/linearizability/generate.js';
 
 /**
  * Benchmarks the linearizability checker on generated histories, single-threaded and after warm-up. Prints the median

@@ -4,10 +4,10 @@
  *     npm run bench -- faults
  */
 
-import { defaultRegistry } from '../src/jobs/default-registry.js';
-import { runSeed } from '../src/runner/run.js';
-import { resultOfSeed } from '../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../src/scenario/index.js';
+import { runSeed } from '../src/core/runner/run.js';
+import { resultOfSeed } from '../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../src/core/scenario/index.js';
+import { defaultRegistry } from '../src/operations/default-registry.js';
 import { printTable } from './lib/table.js';
 
 const FAULTS = { few: 500, many: 5000 };

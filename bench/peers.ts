@@ -7,7 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { version } from '../src/version.js';
+import { version } from '../src/core/base/version.js';
 import { median } from './lib/measure.js';
 import { printTable } from './lib/table.js';
 

@@ -5,8 +5,8 @@
  *     npm run build && npm run bench -- start
  */
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../src/jobs/default-registry.js';
-import { loadScenarios } from '../src/scenario/index.js';
+import { loadScenarios } from '../src/core/scenario/index.js';
+import { defaultRegistry } from '../src/operations/default-registry.js';
 import { type Cost, costOf } from './lib/command.js';
 import { median } from './lib/measure.js';
 import { printTable, type Row } from './lib/table.js';

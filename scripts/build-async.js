@@ -103,7 +103,7 @@ function buildPackages(names) {
 }
 
 export async function buildAsyncRuntime() {
-  for (const folder of ['programs', 'packages']) rmSync(join(output, folder), { recursive: true, force: true });
+  for (const folder of ['core', 'programs', 'packages']) rmSync(join(output, folder), { recursive: true, force: true });
   const builds = [await buildRuntime(), await buildPackages(await buildModules())];
   const files = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs).map((file) => join(root, file)));
   writeFileSync(join(output, 'LICENSES.txt'), `${licencesOf(files).join('\n\n---\n\n')}\n`);

@@ -30,14 +30,14 @@ const isEndToEnd = !values['all-properties'] && values.none === undefined;
 
 const source = `
   export { protocols } from './src/protocols/registry.js';
-  export { BaseScenario } from './src/features/hunt/generate/base-scenario.js';
-  export { runGenerated } from './src/features/hunt/generate/hunt-job.js';
-  export { probe } from './src/features/hunt/generate/probe.js';
-  export { SEEDS_PER_SCENARIO } from './src/features/hunt/generate/result.js';
-  export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
-  export { isVacuous } from './src/features/hunt/generate/tally.js';
-  export { withoutPause } from './src/runner/turns.js';
-  export { defaultRegistry } from './src/jobs/default-registry.js';
+  export { BaseScenario } from './src/tools/hunt/generate/base-scenario.js';
+  export { runGenerated } from './src/tools/hunt/generate/hunt-job.js';
+  export { probe } from './src/tools/hunt/generate/probe.js';
+  export { SEEDS_PER_SCENARIO } from './src/tools/hunt/generate/result.js';
+  export { ScenarioGenerator } from './src/tools/hunt/generate/scenario-generator.js';
+  export { isVacuous } from './src/tools/hunt/generate/tally.js';
+  export { withoutPause } from './src/core/runner/turns.js';
+  export { defaultRegistry } from './src/operations/workers/jobs/default-registry.js';
 `;
 
 const cpuSeconds = () => {

@@ -17,10 +17,10 @@ const MAX_RUNS = 30_000;
 const source = `
   export { protocols } from './src/protocols/registry.js';
   export { diagnose } from './src/report/index.js';
-  export { runSeed } from './src/runner/run.js';
-  export { ShrinkSearch } from './src/jobs/shrink/shrink.js';
-  export { defaultRegistry } from './src/jobs/default-registry.js';
-  export { documentOf, loadScenarios } from './src/scenario/index.js';
+  export { runSeed } from './src/core/runner/run.js';
+  export { ShrinkSearch } from './src/operations/workers/jobs/shrink/shrink.js';
+  export { defaultRegistry } from './src/operations/workers/jobs/default-registry.js';
+  export { documentOf, loadScenarios } from './src/core/scenario/index.js';
 `;
 
 /** Returns the scenarios that may expose a protocol's bugs, bundled ones first. */

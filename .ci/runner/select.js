@@ -10,24 +10,24 @@ const AFFECTS_ALL = /^(package(-lock)?\.json|vitest\.config\.ts|bin\/.*|scripts\
 const RELEASED_HASHES = 'test/released/stored.long.test.ts';
 
 /** A test that imports one of these registries goes through its entries, so it depends on the registry's whole folder. */
-export const REGISTRIES = ['src/protocols/registry.ts', 'src/metrics/registry.ts'];
+export const REGISTRIES = ['src/protocols/registry.ts', 'src/core/metrics/registry.ts'];
 
 /** The tests that check a folder from outside, in addition to its own tests. All paths are prefixes. */
 export const DISTANT_EFFECTS = [
   { of: ['src/'], may: 'change a trace hash', tests: [RELEASED_HASHES] },
-  { of: ['src/sim/', 'src/faults/', 'src/workloads/'], may: 'break a law', tests: ['test/laws/'] },
+  { of: ['src/core/sim/', 'src/core/faults/', 'src/core/workloads/'], may: 'break a law', tests: ['test/laws/'] },
   {
     of: [
-      'src/verdicts/',
-      'src/runner/',
-      'src/checkers/',
+      'src/core/verdicts/',
+      'src/core/runner/',
+      'src/core/checkers/',
       'src/programs/checks/',
       // These files set the default checks and their deadlines.
-      'src/scenario/liveness-checks.',
-      'src/scenario/phases.',
-      'src/scenario/recovery-',
-      'src/scenario/sections/eventually.',
-      'src/scenario/sections/expectations.',
+      'src/core/scenario/liveness-checks.',
+      'src/core/scenario/phases.',
+      'src/core/scenario/recovery-',
+      'src/core/scenario/sections/eventually.',
+      'src/core/scenario/sections/expectations.',
     ],
     may: 'change a verdict',
     tests: ['test/laws/', 'test/integration/verdict-laws.', 'test/relations/verdicts/strictness.'],
@@ -45,7 +45,7 @@ export const DISTANT_EFFECTS = [
     tests: ['test/laws/durability.', 'test/laws/syncs.'],
   },
   {
-    of: ['src/protocols/', 'src/metrics/', 'src/report/'],
+    of: ['src/protocols/', 'src/core/protocol/', 'src/core/metrics/', 'src/report/'],
     may: 'change recorded output',
     tests: ['test/journeys/', 'test/cli/readme.', 'test/docs/docs.', 'test/docs/tutorial.', 'test/docs/your-own-'],
   },
@@ -53,8 +53,8 @@ export const DISTANT_EFFECTS = [
     of: ['scenarios/'],
     may: 'break a test of every bundled scenario',
     tests: [
-      'test/conformance/',
-      'test/faults/bundled-scenarios.',
+      'test/protocols/conformance/',
+      'test/core/faults/bundled-scenarios.',
       'test/relations/single-request.',
       'test/relations/verdicts/valid-scenarios.',
       'test/report/argument/one-screen.',
@@ -62,27 +62,24 @@ export const DISTANT_EFFECTS = [
   },
 ];
 
-/** Maps a folder to the start of its tests' paths, where the names differ. Otherwise `src/X` is tested in `test/X`. */
+/** Maps a folder to the start of its tests' paths, where these do not just mirror it. Otherwise `src/X` is tested in `test/X`. */
 export const TESTED_IN = Object.entries({
   'README.md': ['test/cli/readme.', 'test/docs/docs.'],
   'docs/': ['test/docs/docs.'],
-  'labs/': ['test/platform/labs/'],
-  'lessons/': ['test/lessons/'],
-  'scenarios/': ['test/scenario/', RELEASED_HASHES],
+  'labs/': ['test/tools/labs/'],
+  'lessons/': ['test/tools/lessons/'],
+  'scenarios/': ['test/core/scenario/', RELEASED_HASHES],
   'systems/': ['test/programs/native/systems.'],
-  'web/': ['test/page/'],
-  'src/cli-kit/': ['test/cli/'],
-  'src/environment/': ['test/platform/'],
-  'src/features/check/': ['test/cli/check', 'test/platform/check.'],
-  'src/features/compare/': ['test/cli/gate/', 'test/platform/compare.'],
-  'src/features/explore/': ['test/explorer/', 'test/cli/explore.'],
-  'src/features/hunt/': ['test/platform/hunt.', 'test/platform/crash-points/', 'test/cli/hunt.'],
-  'src/features/labs/': ['test/platform/labs/'],
-  'src/features/lessons/': ['test/lessons/', 'test/cli/learn.'],
-  'src/jobs/': ['test/runner/', 'test/cli/shrink.'],
-  'src/jobs/programs/': ['test/programs/'],
-  'src/platform/maelstrom/': ['test/programs/maelstrom/'],
-  'src/protocols/': ['test/conformance/', 'test/protocols/'],
+  'web/': ['test/web/'],
+  'src/tools/check/': ['test/tools/check/', 'test/cli/check'],
+  'src/tools/compare/': ['test/tools/compare/', 'test/cli/gate/'],
+  'src/tools/explore/': ['test/tools/explore/', 'test/cli/explore.'],
+  'src/tools/hunt/': ['test/tools/hunt/', 'test/cli/hunt.'],
+  'src/tools/lessons/': ['test/tools/lessons/', 'test/cli/learn.'],
+  'src/tools/maelstrom/': ['test/programs/maelstrom/'],
+  'src/operations/workers/jobs/programs/': ['test/programs/'],
+  'src/operations/': ['test/operations/', 'test/api/', 'test/cli/shrink.'],
+  'src/protocols/': ['test/protocols/'],
 });
 
 /** @typedef {ReadonlyMap<string, string>} Sources the text of each test file and test helper, by path */

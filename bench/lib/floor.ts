@@ -1,4 +1,4 @@
-import { randomStream } from '../../src/sim/random/random.js';
+import { randomStream } from '../../src/core/sim/random/random.js';
 import type { Work } from './measure.js';
 
 const SLICE = 50_000;
@@ -51,7 +51,7 @@ function pop(heap: Due[]): Due {
 
 /**
  * What a simulation cannot do without, and nothing else: a binary heap of events, a sampled latency, a dispatch, a rolling
- * hash. The reference of every row, and so nothing of `src/sim` but its random numbers.
+ * hash. The reference of every row, and so nothing of `src/core/sim` but its random numbers.
  *
  * @param pending how many events wait: 225 are those of the ping
  */

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import type { RunOptions } from '../../src/runner/run-options.js';
-import { loadScenarios } from '../../src/scenario/index.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import type { NodeId } from '../../src/sim/message.js';
-import { Node } from '../../src/sim/node.js';
-import { constant, uniform } from '../../src/sim/random/distributions.js';
-import { Simulation } from '../../src/sim/simulation.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import type { RunOptions } from '../../src/core/runner/run-options.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import type { NodeId } from '../../src/core/sim/message.js';
+import { Node } from '../../src/core/sim/node.js';
+import { constant, uniform } from '../../src/core/sim/random/distributions.js';
+import { Simulation } from '../../src/core/sim/simulation.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 import type { Work } from './measure.js';
 import { type Variation, variationText } from './variation.js';
 

@@ -7,34 +7,33 @@ export interface Target {
 /** The code in which a small mistake would give a wrong verdict. */
 const verdicts: Target = {
   sources: [
-    'src/verdicts/*.ts',
-    'src/runner/verdict/*.ts',
-    'src/runner/extra-time/**/*.ts',
-    'src/runner/reruns/*.ts',
-    'src/runner/phases/give-extra-time.ts',
+    'src/core/verdicts/*.ts',
+    'src/core/runner/verdict/*.ts',
+    'src/core/runner/extra-time/**/*.ts',
+    'src/core/runner/reruns/*.ts',
+    'src/core/runner/phases/give-extra-time.ts',
     'src/programs/checks/restarts.ts',
     'src/programs/checks/unfinished-tests.ts',
-    'src/runner/checks/compare-with-bound.ts',
-    'src/runner/checks/expectations.ts',
-    'src/runner/checks/expectation-outcome.ts',
-    'src/runner/checks/eventually.ts',
-    'src/runner/liveness/{deadline,judge,ledger,ledger-totals}.ts',
-    'src/features/compare/*.ts',
+    'src/core/runner/checks/compare-with-bound.ts',
+    'src/core/runner/checks/expectations.ts',
+    'src/core/runner/checks/expectation-outcome.ts',
+    'src/core/runner/checks/eventually.ts',
+    'src/core/runner/liveness/{deadline,judge,ledger,ledger-totals}.ts',
+    'src/tools/compare/*.ts',
     'src/report/baseline/dictated-time.ts',
-    'src/metrics/availability/*.ts',
-    'src/metrics/leadership/*.ts',
-    'src/sim/disk/*.ts',
+    'src/core/metrics/availability/*.ts',
+    'src/core/metrics/leadership/*.ts',
+    'src/core/sim/disk/*.ts',
     'src/programs/os/fs/*.ts',
   ],
   tests: [
-    'test/runner/**/!(hunt.long|shrink.long).test.ts',
-    'test/metrics/**/!(*.isolated).test.ts',
+    'test/core/runner/**/*.test.ts',
+    'test/core/metrics/**/!(*.isolated).test.ts',
     'test/programs/os/fs/*.test.ts',
-    'test/sim/**/*.test.ts',
+    'test/core/sim/**/*.test.ts',
     'test/report/!(*.isolated).test.ts',
-    'test/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',
-    'test/compare/*.test.ts',
-    'test/platform/compare.long.test.ts',
+    'test/core/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',
+    'test/tools/compare/*.test.ts',
     'test/integration/{blind-spots,requests}.long.test.ts',
   ],
 };
@@ -45,11 +44,11 @@ const checkers: Target = {
     'src/protocols/consensus/{raft,shared,multi-paxos}/properties/*.ts',
     'src/protocols/commit/shared/properties/*.ts',
     'src/protocols/replication/primary-backup/properties/*.ts',
-    'src/checkers/{election-safety,state-machine-safety,exactly-once}.ts',
-    'src/checkers/liveness/{strong-completeness,eventual-strong-accuracy,suspicions,reported-suspicions,in-touch}.ts',
+    'src/core/checkers/{election-safety,state-machine-safety,exactly-once}.ts',
+    'src/core/checkers/liveness/{strong-completeness,eventual-strong-accuracy,suspicions,reported-suspicions,in-touch}.ts',
   ],
   tests: [
-    'test/checkers/{detectors,generic-properties}.test.ts',
+    'test/core/checkers/{detectors,generic-properties}.test.ts',
     'test/protocols/{consensus/raft,commit/shared}/properties/*.test.ts',
     'test/protocols/consensus/shared/properties.test.ts',
     'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,vote-retention}.test.ts',
@@ -60,19 +59,19 @@ const checkers: Target = {
 
 /** The liveness properties that protocols share. Their tests script the events too. */
 const liveness: Target = {
-  sources: ['src/checkers/liveness/{progress,waits,one-leader,all-decided,some-decided}.ts'],
-  tests: ['test/checkers/{liveness,progress*,one-leader,all-decided,some-decided}.test.ts'],
+  sources: ['src/core/checkers/liveness/{progress,waits,one-leader,all-decided,some-decided}.ts'],
+  tests: ['test/core/checkers/{liveness,progress*,one-leader,all-decided,some-decided}.test.ts'],
 };
 
 /** The linearizability checker, without the code that explains a violation after the verdict. */
 const linearizability: Target = {
   sources: [
-    'src/checkers/linearizable.ts',
-    'src/checkers/linearizability/!(states-at-end).ts',
-    'src/checkers/linearizability/{search,user-models}/*.ts',
-    'src/checkers/linearizability/collections/!(conflict).ts',
+    'src/core/checkers/linearizable.ts',
+    'src/core/checkers/linearizability/!(states-at-end).ts',
+    'src/core/checkers/linearizability/{search,user-models}/*.ts',
+    'src/core/checkers/linearizability/collections/!(conflict).ts',
   ],
-  tests: ['test/checkers/linearizability/!(*.long).test.ts', 'test/checkers/user-models.test.ts'],
+  tests: ['test/core/checkers/linearizability/!(*.long).test.ts', 'test/core/checkers/user-models.test.ts'],
 };
 
 const PROTOCOL_FOLDERS = [

@@ -17,7 +17,7 @@ export function filesMatching(root: string, globs: readonly string[]): string[] 
     const isMatch = picomatch(glob);
     const found = files.filter((file) => isMatch(file));
     if (found.length > 0) return found;
-    throw new Error(`No TypeScript file matches ${glob}. Give a path or a glob, such as 'src/sim/disk/*.ts'.`);
+    throw new Error(`No TypeScript file matches ${glob}. Give a path or a glob, such as 'src/core/sim/disk/*.ts'.`);
   });
   return [...new Set(matches)].sort();
 }

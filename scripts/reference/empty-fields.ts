@@ -1,6 +1,6 @@
 // In a file with `extends`, an empty field keeps the inherited value. In any other file, most fields need a value.
 
-import type { Shapes } from '../../src/scenario/fields/shape.js';
+import type { Shapes } from '../../src/core/scenario/fields/shape.js';
 import type { JsonSchema } from './leaf-schema.js';
 
 type Properties = Readonly<Record<string, JsonSchema>>;

@@ -1,15 +1,15 @@
-import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
-import { livenessOf } from '../../src/checkers/liveness/registry.js';
-import { worldMarks } from '../../src/faults/world-marks.js';
-import { LATENCY } from '../../src/metrics/availability/operation-latency.js';
-import { type Metric, metricsIn } from '../../src/metrics/metric.js';
-import { PERCENTILE_PATTERN } from '../../src/metrics/statistics/statistics.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { DURATION, RATE, SHARE } from '../../src/scenario/fields/quantity.js';
-import { findWorkload, type Registry } from '../../src/scenario/registry.js';
-import { STATISTIC_PATTERN, STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
-import { MARK_SCOPES } from '../../src/scenario/sections/never.js';
-import { sentence } from '../../src/text/display.js';
+import { sentence } from '../../src/core/base/text/display.js';
+import type { LivenessProperty } from '../../src/core/checkers/liveness/property.js';
+import { livenessOf } from '../../src/core/checkers/liveness/registry.js';
+import { worldMarks } from '../../src/core/faults/world-marks.js';
+import { LATENCY } from '../../src/core/metrics/availability/operation-latency.js';
+import { type Metric, metricsIn } from '../../src/core/metrics/metric.js';
+import { PERCENTILE_PATTERN } from '../../src/core/metrics/statistics/statistics.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { DURATION, RATE, SHARE } from '../../src/core/scenario/fields/quantity.js';
+import { findWorkload, type Registry } from '../../src/core/scenario/registry.js';
+import { STATISTIC_PATTERN, STATISTICS } from '../../src/core/scenario/sections/metric-bounds.js';
+import { MARK_SCOPES } from '../../src/core/scenario/sections/never.js';
 import { type JsonSchema, leafSchema, quantitySchema, reference } from './leaf-schema.js';
 import type { SpecialSchemas } from './map-schema.js';
 

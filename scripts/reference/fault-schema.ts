@@ -1,9 +1,10 @@
-import type { FaultDefinition } from '../../src/faults/definition.js';
-import { groupShapes } from '../../src/faults/groups.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { DURATION } from '../../src/scenario/fields/quantity.js';
-import type { Shapes } from '../../src/scenario/fields/shape.js';
-import type { Registry } from '../../src/scenario/registry.js';
+import { sentence } from '../../src/core/base/text/display.js';
+import type { FaultDefinition } from '../../src/core/faults/definition.js';
+import { groupShapes } from '../../src/core/faults/groups.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { DURATION } from '../../src/core/scenario/fields/quantity.js';
+import type { Shapes } from '../../src/core/scenario/fields/shape.js';
+import type { Registry } from '../../src/core/scenario/registry.js';
 import {
   MATCH_FIELDS,
   NEMESIS_FIELDS,
@@ -11,10 +12,9 @@ import {
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../../src/scenario/sections/faults/fault-table.js';
-import { mixes } from '../../src/scenario/sections/faults/mixes.js';
-import { SELECTOR_NAMES } from '../../src/scenario/sections/faults/target.js';
-import { sentence } from '../../src/text/display.js';
+} from '../../src/core/scenario/sections/faults/fault-table.js';
+import { mixes } from '../../src/core/scenario/sections/faults/mixes.js';
+import { SELECTOR_NAMES } from '../../src/core/scenario/sections/faults/target.js';
 import { type JsonSchema, quantitySchema, reference, spreadSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 import { PROGRAM_VALUES } from './program-schema.js';

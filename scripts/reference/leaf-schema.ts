@@ -1,7 +1,7 @@
-import { DISTRIBUTION_MAPS } from '../../src/scenario/fields/distribution-map.js';
-import { type Leaf, quantityOf } from '../../src/scenario/fields/leaf.js';
-import { DURATION, QUANTITIES, type Quantity } from '../../src/scenario/fields/quantity.js';
-import { sentence } from '../../src/text/display.js';
+import { sentence } from '../../src/core/base/text/display.js';
+import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.js';
+import { type Leaf, quantityOf } from '../../src/core/scenario/fields/leaf.js';
+import { DURATION, QUANTITIES, type Quantity } from '../../src/core/scenario/fields/quantity.js';
 
 /** A JSON Schema as plain data. Draft 7 has the widest editor support. */
 export type JsonSchema = { readonly [keyword: string]: unknown };

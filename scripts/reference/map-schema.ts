@@ -1,7 +1,7 @@
-import { aliasesOf } from '../../src/options/aliases.js';
-import type { Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
-import { isLeaf } from '../../src/scenario/text/section.js';
-import { sentence } from '../../src/text/display.js';
+import { sentence } from '../../src/core/base/text/display.js';
+import { aliasesOf } from '../../src/core/options/aliases.js';
+import type { Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.js';
+import { isLeaf } from '../../src/core/scenario/text/section.js';
 import { type JsonSchema, leafSchema } from './leaf-schema.js';
 
 export type SpecialSchemas = Readonly<Partial<Record<SpecialName, JsonSchema>>>;

@@ -1,3 +1,4 @@
+import { PRESET_FIELDS } from '../../src/core/scenario/fields/preset.js';
 import {
   ASYNC_FIELDS,
   LOG_PATTERN_FIELDS,
@@ -5,7 +6,6 @@ import {
   SERVER_FIELDS,
   SYSTEM_FIELDS,
 } from '../../src/programs/scenario/fields.js';
-import { PRESET_FIELDS } from '../../src/scenario/fields/preset.js';
 import { EXTERNAL_FIELDS } from './program-schema.js';
 import { fieldTable } from './reference.js';
 

@@ -1,3 +1,4 @@
+import type { ProgramValue, Shapes } from '../../src/core/scenario/fields/shape.js';
 import { unstartedPrograms } from '../../src/programs/external/index.js';
 import {
   ASYNC_FIELDS,
@@ -7,7 +8,6 @@ import {
   SYSTEM_FIELDS,
   WIRE_PROTOCOLS,
 } from '../../src/programs/scenario/fields.js';
-import type { ProgramValue, Shapes } from '../../src/scenario/fields/shape.js';
 import type { JsonSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 

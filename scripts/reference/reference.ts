@@ -1,22 +1,22 @@
-import type { FaultDefinition } from '../../src/faults/definition.js';
-import { groupShapes } from '../../src/faults/groups.js';
-import { worldMarks } from '../../src/faults/world-marks.js';
-import { DISTRIBUTION_MAPS } from '../../src/scenario/fields/distribution-map.js';
-import { expectation } from '../../src/scenario/fields/leaf.js';
-import type { ProgramValue, Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
-import { SCENARIO_FIELDS } from '../../src/scenario/fields/table.js';
-import type { Registry } from '../../src/scenario/registry.js';
+import { sentence } from '../../src/core/base/text/display.js';
+import type { FaultDefinition } from '../../src/core/faults/definition.js';
+import { groupShapes } from '../../src/core/faults/groups.js';
+import { worldMarks } from '../../src/core/faults/world-marks.js';
+import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.js';
+import { expectation } from '../../src/core/scenario/fields/leaf.js';
+import type { ProgramValue, Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.js';
+import { SCENARIO_FIELDS } from '../../src/core/scenario/fields/table.js';
+import type { Registry } from '../../src/core/scenario/registry.js';
 import {
   NEMESIS_FIELDS,
   NEMESIS_NETWORK_FIELDS,
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../../src/scenario/sections/faults/fault-table.js';
-import { worst } from '../../src/scenario/sections/faults/mixes.js';
-import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js';
-import { isLeaf } from '../../src/scenario/text/section.js';
-import { sentence } from '../../src/text/display.js';
+} from '../../src/core/scenario/sections/faults/fault-table.js';
+import { worst } from '../../src/core/scenario/sections/faults/mixes.js';
+import { OBSERVATION_KINDS } from '../../src/core/scenario/sections/faults/trigger.js';
+import { isLeaf } from '../../src/core/scenario/text/section.js';
 import { PROGRAM_VALUES } from './program-schema.js';
 import {
   EXPECTATION_NOTES,

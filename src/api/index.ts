@@ -3,7 +3,7 @@
  *
  *     import { defineProtocol, Node } from 'splitbrain';
  */
-import * as registries from '../jobs/default-registry.js';
+import * as registries from '../operations/default-registry.js';
 import { checked, kinds } from './checked.js';
 
 export { protocols } from '../protocols/registry.js';

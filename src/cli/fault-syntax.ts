@@ -1,17 +1,17 @@
-import { groupShapes } from '../faults/groups.js';
-import { partition } from '../faults/verbs/cuts.js';
-import { RANDOM_FAULT } from '../options/synonyms.js';
-import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { registryWith } from '../protocols/registry-with.js';
-import { loadScenarios } from '../scenario/load.js';
-import { faultRecipes, type Recipe, settingRecipes } from '../scenario/recipes.js';
+import { sentence } from '../core/base/text/display.js';
+import { groupShapes } from '../core/faults/groups.js';
+import { partition } from '../core/faults/verbs/cuts.js';
+import { RANDOM_FAULT } from '../core/options/synonyms.js';
+import type { ProtocolDefinition } from '../core/protocol/definition.js';
+import { loadScenarios } from '../core/scenario/load.js';
+import { faultRecipes, type Recipe, settingRecipes } from '../core/scenario/recipes.js';
 import {
   NEMESIS_FIELDS,
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../scenario/sections/faults/fault-table.js';
-import { sentence } from '../text/display.js';
+} from '../core/scenario/sections/faults/fault-table.js';
+import { registryWith } from '../protocols/registry-with.js';
 import type { Entry } from './catalogue.js';
 
 type SyntaxEntry = Omit<Entry, 'kind'> & { readonly kind: string };

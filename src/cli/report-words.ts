@@ -1,8 +1,8 @@
 // What `explain` knows about the lines of a report: their headings, diagnostics and symbols.
 
+import { allKinds } from '../core/runner/diagnostics/registry.js';
+import type { Row, Scope, Severity } from '../core/verdicts/table.js';
 import { symbols } from '../report/symbols.js';
-import { allKinds } from '../runner/diagnostics/registry.js';
-import type { Row, Scope, Severity } from '../verdicts/table.js';
 import type { Entry, Named } from './catalogue.js';
 import { reportLines } from './report-lines.js';
 

@@ -1,6 +1,6 @@
+import type { ProtocolDefinition } from '../core/protocol/definition.js';
+import type { ChosenPicture } from '../core/protocol/picture-definition.js';
 import { SuspicionPainter } from './detection/shared/picture.js';
-import type { ProtocolDefinition } from './kit/definition.js';
-import type { ChosenPicture } from './kit/picture-definition.js';
 import { protocols } from './registry.js';
 
 /** Returns the picture that a protocol declares, or the default one of its family. */

@@ -1,10 +1,10 @@
-import { genericProperties } from '../checkers/registry.js';
-import { faults } from '../faults/registry.js';
-import { metricsIn } from '../metrics/metric.js';
-import { commonMetrics } from '../metrics/registry.js';
-import type { CustomFile, Programs, Registry } from '../scenario/registry.js';
-import { workloads } from '../workloads/registry.js';
-import type { ProtocolDefinition } from './kit/definition.js';
+import { genericProperties } from '../core/checkers/registry.js';
+import { faults } from '../core/faults/registry.js';
+import { metricsIn } from '../core/metrics/metric.js';
+import { commonMetrics } from '../core/metrics/registry.js';
+import type { ProtocolDefinition } from '../core/protocol/definition.js';
+import type { CustomFile, Programs, Registry } from '../core/scenario/registry.js';
+import { workloads } from '../core/workloads/registry.js';
 import { outageCauses } from './outage-causes.js';
 import { presets } from './presets/index.js';
 

@@ -1,3 +1,4 @@
+import type { ProtocolDefinition } from '../core/protocol/definition.js';
 import { byzantineGenerals } from './byzantine/byzantine-generals/index.js';
 import { pbft } from './byzantine/pbft/index.js';
 import { threePhaseCommit } from './commit/three-phase-commit/index.js';
@@ -10,7 +11,6 @@ import { diagnosis } from './detection/diagnosis/index.js';
 import { heartbeat } from './detection/heartbeat/index.js';
 import { phiAccrual } from './detection/phi-accrual/index.js';
 import { swim } from './detection/swim/index.js';
-import type { ProtocolDefinition } from './kit/definition.js';
 import { chainReplication } from './replication/chain-replication/index.js';
 import { hashRing } from './replication/hash-ring/index.js';
 import { multiPrimary } from './replication/multi-primary/index.js';

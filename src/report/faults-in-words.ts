@@ -1,9 +1,9 @@
-import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
-import { faultNamed } from '../faults/traits.js';
-import { lengthOf } from '../metrics/timeline/periods.js';
-import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../runner/result.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { type Bound, instant, span } from '../text/quantities.js';
+import { type Bound, instant, span } from '../core/base/text/quantities.js';
+import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../core/faults/describe-fault.js';
+import { faultNamed } from '../core/faults/traits.js';
+import { lengthOf } from '../core/metrics/timeline/periods.js';
+import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../core/runner/result.js';
+import type { Scenario } from '../core/scenario/scenario.js';
 import type { Decisive, WeakestCrash } from './results/shrinking.js';
 import { printable, wrap } from './terminal/text.js';
 

@@ -1,9 +1,9 @@
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import type { Plugin } from '../runner/plugin.js';
-import type { ExpectationResult } from '../runner/result.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { printable } from '../text/display.js';
-import { isAssertion } from '../text/names.js';
+import { printable } from '../core/base/text/display.js';
+import { isAssertion } from '../core/base/text/names.js';
+import { capabilitiesOf } from '../core/plugin/capabilities-of.js';
+import type { Plugin } from '../core/runner/plugin.js';
+import type { ExpectationResult } from '../core/runner/result.js';
+import type { Scenario } from '../core/scenario/scenario.js';
 
 /** Returns a scenario's display name including its variant, such as `raft-sizes[slow,nodes=3]`. */
 export function labelOf({ name, variant }: Pick<Scenario, 'name' | 'variant'>): string {

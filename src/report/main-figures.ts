@@ -1,21 +1,21 @@
 // The one definition of the figures that sum up a scenario. Every reporter selects, names and formats them here.
 
-import { THROUGHPUT_NAME } from '../metrics/availability/availability.js';
-import { GOODPUT } from '../metrics/availability/goodput-recovery.js';
-import { LATENCY } from '../metrics/availability/operation-latency.js';
-import { CLIENT_OUTAGE, RECOVERY_TIME } from '../metrics/availability/outage-metrics.js';
-import { DETECTION_TIME } from '../metrics/leadership/detection.js';
-import { type Metric, metricNamed, rankingOf } from '../metrics/metric.js';
-import { DECISION_TIME, QUORUM_TO_DECISION } from '../metrics/protocol/ballots.js';
-import { MESSAGES_PER_OPERATION } from '../metrics/protocol/cost.js';
-import { MISTAKES } from '../metrics/protocol/detectors.js';
-import { MESSAGE_RATE } from '../metrics/protocol/message-rate.js';
-import { isOnlyShown } from '../metrics/statistics/bounds.js';
-import { percentileOf, percentOf } from '../metrics/statistics/statistics.js';
-import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
-import type { MetricExpectation } from '../scenario/scenario.js';
-import { printable } from '../text/display.js';
-import { perInWords } from '../text/quantities.js';
+import { printable } from '../core/base/text/display.js';
+import { perInWords } from '../core/base/text/quantities.js';
+import { THROUGHPUT_NAME } from '../core/metrics/availability/availability.js';
+import { GOODPUT } from '../core/metrics/availability/goodput-recovery.js';
+import { LATENCY } from '../core/metrics/availability/operation-latency.js';
+import { CLIENT_OUTAGE, RECOVERY_TIME } from '../core/metrics/availability/outage-metrics.js';
+import { DETECTION_TIME } from '../core/metrics/leadership/detection.js';
+import { type Metric, metricNamed, rankingOf } from '../core/metrics/metric.js';
+import { DECISION_TIME, QUORUM_TO_DECISION } from '../core/metrics/protocol/ballots.js';
+import { MESSAGES_PER_OPERATION } from '../core/metrics/protocol/cost.js';
+import { MISTAKES } from '../core/metrics/protocol/detectors.js';
+import { MESSAGE_RATE } from '../core/metrics/protocol/message-rate.js';
+import { isOnlyShown } from '../core/metrics/statistics/bounds.js';
+import { percentileOf, percentOf } from '../core/metrics/statistics/statistics.js';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/result.js';
+import type { MetricExpectation } from '../core/scenario/scenario.js';
 import { metricFigure, statisticFigure } from './metric-figures.js';
 import { LEAST_SAMPLES } from './terminal/percentiles.js';
 

@@ -1,14 +1,15 @@
 // Selects and words the periods that the metrics of a run have measured.
-import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../metrics/availability/outage-metrics.js';
-import { START_UP_TIME } from '../metrics/availability/start-up.js';
-import { measuredLengthOf, type Sample } from '../metrics/metric.js';
-import { metricsOf } from '../metrics/registry.js';
-import { boundsOn } from '../metrics/statistics/bounds.js';
-import type { MeasuredPeriod } from '../metrics/timeline/periods.js';
-import type { RunResult } from '../runner/result.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { printable } from '../text/display.js';
-import { instant, lowerLimit, span } from '../text/quantities.js';
+
+import { printable } from '../core/base/text/display.js';
+import { instant, lowerLimit, span } from '../core/base/text/quantities.js';
+import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../core/metrics/availability/outage-metrics.js';
+import { START_UP_TIME } from '../core/metrics/availability/start-up.js';
+import { measuredLengthOf, type Sample } from '../core/metrics/metric.js';
+import { metricsOf } from '../core/metrics/registry.js';
+import { boundsOn } from '../core/metrics/statistics/bounds.js';
+import type { MeasuredPeriod } from '../core/metrics/timeline/periods.js';
+import type { RunResult } from '../core/runner/result.js';
+import type { Scenario } from '../core/scenario/scenario.js';
 import { isWorkedExample } from './traces/trace-setting.js';
 
 /** A measured period in the form in which timelines and pictures show it. */

@@ -1,6 +1,3 @@
-import { boundsOn } from '../metrics/statistics/bounds.js';
-import type { StatisticName, Statistics } from '../metrics/statistics/statistics.js';
-import type { ScenarioResult } from '../runner/result.js';
 import {
   type Bound,
   type FigureParts,
@@ -9,7 +6,10 @@ import {
   joined,
   lowerLimitParts,
   missing,
-} from '../text/quantities.js';
+} from '../core/base/text/quantities.js';
+import { boundsOn } from '../core/metrics/statistics/bounds.js';
+import type { StatisticName, Statistics } from '../core/metrics/statistics/statistics.js';
+import type { ScenarioResult } from '../core/runner/result.js';
 
 type Measured = Pick<ScenarioResult, 'scenario' | 'metrics'>;
 

@@ -1,7 +1,8 @@
 // Points from a failed bound to the period that exceeds it most.
-import type { MeasuredPeriod } from '../metrics/timeline/periods.js';
-import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
-import { asSeconds } from '../text/written-durations.js';
+
+import { asSeconds } from '../core/base/text/written-durations.js';
+import type { MeasuredPeriod } from '../core/metrics/timeline/periods.js';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/result.js';
 import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.js';
 import { reproduceCommand } from './reproduce.js';
 import { hang, wrap } from './terminal/text.js';

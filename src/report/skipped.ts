@@ -1,4 +1,4 @@
-import type { Scenario } from '../scenario/scenario.js';
+import type { Scenario } from '../core/scenario/scenario.js';
 import { labelOf } from './label.js';
 import type { Painter } from './painter.js';
 import type { ReportSuite } from './reporters/command-report.js';

@@ -1,6 +1,6 @@
-import type { Verdict } from '../runner/result.js';
-import type { Problem } from '../scenario/text/problem.js';
-import { visible } from '../text/display.js';
+import { visible } from '../core/base/text/display.js';
+import type { Verdict } from '../core/runner/result.js';
+import type { Problem } from '../core/scenario/text/problem.js';
 import type { Painter } from './painter.js';
 import type { CommandReport, ReportCase } from './reporters/command-report.js';
 import { plural, printable } from './terminal/text.js';

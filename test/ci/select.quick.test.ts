@@ -7,16 +7,16 @@ import { commitAll, repositoryWith, write } from './repository.js';
 
 const RELEASED = 'test/released/stored.long.test.ts';
 const FILES = {
-  'src/checkers/liveness/progress.ts': '',
-  'test/checkers/progress.test.ts': '',
-  'test/checkers/oracle.long.test.ts': '',
-  'test/checkers/history.edn': '',
+  'src/core/checkers/liveness/progress.ts': '',
+  'test/core/checkers/progress.test.ts': '',
+  'test/core/checkers/oracle.long.test.ts': '',
+  'test/core/checkers/history.edn': '',
   'test/checkers-of-others/other.long.test.ts': '',
-  'test/runner/helper.ts': "import '../../src/checkers/liveness/progress.js';",
-  'test/runner/outer.ts': "import './helper.js';",
-  'test/runner/sweep.long.test.ts': "import './outer.js';",
-  'test/page/helper.ts': '',
-  'test/page/player.programs.test.ts': "import './helper.js'; copy('examples/lock');",
+  'test/core/runner/helper.ts': "import '../../../src/core/checkers/liveness/progress.js';",
+  'test/core/runner/outer.ts': "import './helper.js';",
+  'test/core/runner/sweep.long.test.ts': "import './outer.js';",
+  'test/web/helper.ts': '',
+  'test/web/player.programs.test.ts': "import './helper.js'; copy('examples/lock');",
   'test/slurm.root.test.ts': "import './runner/helper.js';",
   [RELEASED]: '',
 };
@@ -27,21 +27,21 @@ const reallySelected = (changed: string) => [...selectTests([changed], realSourc
 
 describe('the selection of tests', () => {
   it('has the matching folder, the indirect importers and the released hashes of a source file, with reasons', () => {
-    const file = 'src/checkers/liveness/progress.ts';
+    const file = 'src/core/checkers/liveness/progress.ts';
     expect(Object.fromEntries(selectTests([file], sources))).toEqual({
-      'test/checkers/oracle.long.test.ts': `it tests the folder of ${file}`,
-      'test/runner/sweep.long.test.ts': `it uses ${file}`,
+      'test/core/checkers/oracle.long.test.ts': `it tests the folder of ${file}`,
+      'test/core/runner/sweep.long.test.ts': `it uses ${file}`,
       [RELEASED]: `${file} may change a trace hash`,
     });
   });
 
   it.each([
-    ['a test', 'test/checkers/oracle.long.test.ts', ['test/checkers/oracle.long.test.ts']],
-    ['a removed test', 'test/checkers/removed.long.test.ts', []],
-    ['a helper', 'test/runner/helper.ts', ['test/runner/sweep.long.test.ts']],
-    ['a fixture', 'test/checkers/history.edn', ['test/checkers/oracle.long.test.ts']],
-    ['a file of an example', 'examples/lock/main.js', ['test/page/player.programs.test.ts']],
-    ['a folder that is tested under another name', 'web/player.tsx', ['test/page/player.programs.test.ts']],
+    ['a test', 'test/core/checkers/oracle.long.test.ts', ['test/core/checkers/oracle.long.test.ts']],
+    ['a removed test', 'test/core/checkers/removed.long.test.ts', []],
+    ['a helper', 'test/core/runner/helper.ts', ['test/core/runner/sweep.long.test.ts']],
+    ['a fixture', 'test/core/checkers/history.edn', ['test/core/checkers/oracle.long.test.ts']],
+    ['a file of an example', 'examples/lock/main.js', ['test/web/player.programs.test.ts']],
+    ['a folder that is tested under another name', 'web/player.tsx', ['test/web/player.programs.test.ts']],
     ['a file that no test reads', 'SECURITY.md', []],
   ])('follows a change to %s', (_kind, file, expected) => {
     expect(selected(file)).toEqual(expected);
@@ -66,7 +66,7 @@ describe('the selection of tests', () => {
     ['metrics/protocol/detectors', 'journeys/journeys.long'],
   ])('follows a change to src/%s.ts to %s, which an unrelated change leaves out', (source, test) => {
     expect(reallySelected(`src/${source}.ts`)).toContain(`test/${test}.test.ts`);
-    expect(reallySelected('src/features/labs/node/create-lab.ts')).not.toContain(`test/${test}.test.ts`);
+    expect(reallySelected('src/tools/labs/node/create-lab.ts')).not.toContain(`test/${test}.test.ts`);
   });
 
   it.each(TESTED_IN)('applies the rule for %s, even if an earlier rule matches', (folder, prefixes) => {
@@ -100,16 +100,16 @@ describe('the plan', () => {
 
   it('of `changed` covers committed, edited and new files, and says that it is partial', () => {
     const directory = repositoryWith(FILES);
-    write(directory, 'test/checkers/history.edn', 'committed');
+    write(directory, 'test/core/checkers/history.edn', 'committed');
     commitAll(directory);
-    write(directory, 'test/runner/outer.ts', '// edited');
+    write(directory, 'test/core/runner/outer.ts', '// edited');
     write(directory, 'test/new.long.test.ts', '');
     const { parts, files, caveat } = planOf(directory, ['changed', 'HEAD~1']);
     expect(parts).toEqual(['quick', 'unit', 'long']);
     expect(files).toEqual([
-      'test/checkers/progress.test.ts',
-      'test/checkers/oracle.long.test.ts',
-      'test/runner/sweep.long.test.ts',
+      'test/core/checkers/progress.test.ts',
+      'test/core/checkers/oracle.long.test.ts',
+      'test/core/runner/sweep.long.test.ts',
       'test/new.long.test.ts',
     ]);
     expect(caveat).toContain('not the whole run: it leaves out 3 test files');

@@ -3,8 +3,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ReplayOptions } from '../../src/entries/node.js';
-import { library } from '../platform/built.js';
+import type { ReplayOptions } from '../../src/api/node/index.js';
+import { library } from '../api/built.js';
 import { sampled, sized } from '../size.js';
 import { root, splitbrain } from './binary.js';
 

@@ -1,12 +1,12 @@
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { explainJob } from '../../src/jobs/explain/explain-failure.js';
-import { failureOf } from '../../src/jobs/explain/failure.js';
-import { subjectOf } from '../../src/jobs/subject.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { written } from '../platform/built.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { explainJob } from '../../src/operations/workers/jobs/explain/explain-failure.js';
+import { failureOf } from '../../src/operations/workers/jobs/explain/failure.js';
+import { subjectOf } from '../../src/operations/workers/jobs/subject.js';
+import { written } from '../api/built.js';
+import { scenarioOf } from '../core/runner/scenario-of.js';
 import { splitbrain } from './binary.js';
 
 test('no fault is decisive if the run fails in another way without it', () => {

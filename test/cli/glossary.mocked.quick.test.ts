@@ -4,12 +4,12 @@ import { catalogue, kinds } from '../../src/cli/catalogue.js';
 import { explainCommand } from '../../src/cli/commands/explain.js';
 import { listCommand } from '../../src/cli/commands/list.js';
 import { glossaryTerms } from '../../src/cli/glossary.js';
-import { print } from '../../src/cli-kit/terminal.js';
-import type { UsageError } from '../../src/options/usage-error.js';
-import { allKinds } from '../../src/runner/diagnostics/registry.js';
+import { print } from '../../src/cli/output/terminal.js';
+import type { UsageError } from '../../src/core/options/usage-error.js';
+import { allKinds } from '../../src/core/runner/diagnostics/registry.js';
 import { swept } from '../report/swept.js';
 
-vi.mock('../../src/cli-kit/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
+vi.mock('../../src/cli/output/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
 afterEach(() => vi.mocked(print).mockClear());
 
 async function explain(name: string, protocol?: string): Promise<string> {

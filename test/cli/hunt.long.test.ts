@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { duration } from '../../src/text/quantities.js';
-import { writeLock } from '../platform/locks.js';
+import { duration } from '../../src/core/base/text/quantities.js';
+import { writeLock } from '../api/locks.js';
 import { binary, splitbrain, temporaryDirectory } from './binary.js';
 
 describe('splitbrain hunt', () => {

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { history, oneByOne } from '../checkers/conditions/text.js';
+import { history, oneByOne } from '../core/checkers/conditions/text.js';
 import { directoryWith, root, splitbrain } from './binary.js';
 
 const RAFT = 'scenario: a\nprotocol: raft\nnodes: 3\n';

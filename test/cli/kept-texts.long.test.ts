@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { hashOfDocument } from '../../src/platform/formats/identity.js';
+import { hashOfDocument } from '../../src/operations/store/formats/identity.js';
 import { sampled } from '../size.js';
 import { coldSplitbrain, directoryWith } from './binary.js';
 

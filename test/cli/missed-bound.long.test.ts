@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { explainMissedBound, whatWasMissed } from '../../src/jobs/explain/missed-bound.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { explainMissedBound, whatWasMissed } from '../../src/operations/workers/jobs/explain/missed-bound.js';
+import { scenarioOf } from '../core/runner/scenario-of.js';
 
 /** Returns the explanation of a bound that one seed missed. */
 function told(bound: string) {

@@ -3,9 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readProject } from '../../src/platform/project/project-file.js';
+import { readProject } from '../../src/operations/load/project/project-file.js';
 import { csvCell } from '../../src/report/reporters/csv.js';
-import { library } from '../platform/built.js';
+import { library } from '../api/built.js';
 import { sized } from '../size.js';
 import { binary, directoryWith, splitbrain } from './binary.js';
 

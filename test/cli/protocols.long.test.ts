@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { protocolsNamedIn } from '../../src/platform/load/protocols.js';
+import { protocolsNamedIn } from '../../src/operations/load/protocols.js';
 import { protocols } from '../../src/protocols/registry.js';
 
 it.each(protocols.map((protocol) => [protocol.name, protocol] as const))(

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { version } from '../../src/core/base/version.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { version } from '../../src/version.js';
 import { sized } from '../size.js';
 import { root, splitbrain, temporaryDirectory } from './binary.js';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { writeLock } from '../platform/locks.js';
+import { writeLock } from '../api/locks.js';
 import { binary, splitbrain, temporaryDirectory } from './binary.js';
 
 it('keeps a new failure once, reports its fix, and reports a regression everywhere', () => {

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { huntSeeds } from '../../src/features/hunt/generate/shards.js';
-import { library } from '../platform/built.js';
+import { huntSeeds } from '../../src/tools/hunt/generate/shards.js';
+import { library } from '../api/built.js';
 import { passing, root, splitbrain, temporaryDirectory } from './binary.js';
 
 function project(files: Readonly<Record<string, string>> = {}) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Signals } from '../../src/cli-kit/signals.js';
+import { Signals } from '../../src/cli/signals.js';
 
 let signals: Signals;
 let nowMs = 0;

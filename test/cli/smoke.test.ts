@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { version } from '../../src/version.js';
+import { version } from '../../src/core/base/version.js';
 import { coldSplitbrain, passing, temporaryDirectory } from './binary.js';
 
 /** Runs a command in a new directory that contains `small.yaml`. */

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { finalLine, progressLine, spokenSeconds } from '../../src/cli-kit/progress.js';
-import { chooseColour, columnsOf, decideColour, statusLine, warn } from '../../src/cli-kit/terminal.js';
+import { finalLine, progressLine, spokenSeconds } from '../../src/cli/output/progress.js';
+import { chooseColour, columnsOf, decideColour, statusLine, warn } from '../../src/cli/output/terminal.js';
 import { paragraph } from '../../src/report/terminal/text.js';
 
 describe('decideColour', () => {

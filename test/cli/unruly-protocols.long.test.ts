@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { seedsInWords } from '../../src/jobs/seeds/seeds.js';
+import { seedsInWords } from '../../src/operations/workers/jobs/seeds/seeds.js';
 import { binary, splitbrain, temporaryDirectory } from './binary.js';
 
 /** The watchdog counts CPU time, so this limit holds on a busy machine too. */

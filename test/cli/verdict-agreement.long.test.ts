@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { sweep } from '../../src/features/lessons/sweep.js';
-import { scenariosOf } from '../../src/features/lessons/witness.js';
-import type { Verdict } from '../../src/runner/result.js';
+import type { Verdict } from '../../src/core/runner/result.js';
+import { sweep } from '../../src/tools/lessons/sweep.js';
+import { scenariosOf } from '../../src/tools/lessons/witness.js';
 import { record } from '../../web/simulation/record.js';
 import { directoryWith, root, splitbrain } from './binary.js';
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { conditions } from '../../src/checkers/conditions/registry.js';
-import { models } from '../../src/models/registry.js';
+import { conditions } from '../../src/core/checkers/conditions/registry.js';
+import { models } from '../../src/core/models/registry.js';
 import { root, temporaryDirectory } from '../cli/binary.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { anomalies, anomalyNamed, levels } from '../../src/checkers/transactions/levels.js';
+import { anomalies, anomalyNamed, levels } from '../../src/core/checkers/transactions/levels.js';
 import { names, page, rows, section } from './excerpts.js';
 
 const text = page('reference/histories.md');

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { exitCode } from '../../src/cli-kit/exit-code.js';
+import { exitCode } from '../../src/cli/exit-code.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { table } from '../tidy/directories.js';
@@ -45,7 +45,7 @@ it.each(pages.filter((path) => page(path).includes('```console') && !hasOwnTest(
   300_000,
 );
 
-// test/scenario/generated.quick.test.ts checks the commands, options and reporters.
+// test/core/scenario/generated.quick.test.ts checks the commands, options and reporters.
 it('docs/reference/cli.md lists every exit code', () => {
   expect(names(section(page('reference/cli.md'), 'Exit codes')).map(Number)).toEqual(Object.values(exitCode));
 });
@@ -90,7 +90,7 @@ describe('docs/protocols', () => {
 const GENERATED_BLOCK = /^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms;
 const protocolPages = mainProtocols.map((protocol) => [protocol.name, protocol] as const);
 
-// test/scenario/generated.quick.test.ts checks the contents of the generated blocks.
+// test/core/scenario/generated.quick.test.ts checks the contents of the generated blocks.
 describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {
   const text = page(`protocols/${name}.md`);
 
@@ -115,7 +115,7 @@ describe('docs/internals/architecture.md', () => {
   const text = page('internals/architecture.md');
 
   it('lists every observation', () => {
-    const source = readFileSync(join(root, 'src', 'sim', 'listening', 'observation.ts'), 'utf8');
+    const source = readFileSync(join(root, 'src', 'core', 'sim', 'listening', 'observation.ts'), 'utf8');
     const vocabulary = /export interface Observations \{\n(.*?)^\}/ms.exec(source)![1]!;
     const kinds = [...vocabulary.matchAll(/^ {2}'?([\w-]+)'?: /gm)].map((match) => match[1]!);
     expect([...names(section(text, 'What a run reports'))].sort()).toEqual(kinds.sort());

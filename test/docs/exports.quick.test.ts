@@ -65,12 +65,12 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
 
 const entryPoints = {
   splitbrain: 'api/index.ts',
-  'splitbrain/node': 'entries/node.ts',
-  'splitbrain/check': 'platform/testing/check.ts',
-  'splitbrain/node-test': 'platform/testing/node-test.ts',
-  'splitbrain/postgres': 'platform/testing/postgres.ts',
-  'splitbrain/vitest': 'platform/testing/vitest.ts',
-  'splitbrain/vitest-plugin': 'platform/testing/vitest-plugin.ts',
+  'splitbrain/node': 'api/node/index.ts',
+  'splitbrain/check': 'api/testing/check.ts',
+  'splitbrain/node-test': 'api/testing/node-test.ts',
+  'splitbrain/postgres': 'api/testing/postgres.ts',
+  'splitbrain/vitest': 'api/testing/vitest.ts',
+  'splitbrain/vitest-plugin': 'api/testing/vitest-plugin.ts',
 };
 
 function exportsOf(entry: string): readonly Export[] {

@@ -16,7 +16,7 @@ import {
 import { delimiter, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { isInPath } from '../../src/environment/search-path.js';
+import { isInPath } from '../../src/io/search-path.js';
 import {
   binary,
   directoryWith,

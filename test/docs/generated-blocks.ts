@@ -1,13 +1,13 @@
-import { livenessProperties } from '../../src/checkers/liveness/registry.js';
-import { genericProperties } from '../../src/checkers/registry.js';
 import { glossary } from '../../src/cli/glossary.js';
-import { metricsOf } from '../../src/metrics/registry.js';
+import { livenessProperties } from '../../src/core/checkers/liveness/registry.js';
+import { genericProperties } from '../../src/core/checkers/registry.js';
+import { metricsOf } from '../../src/core/metrics/registry.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { allKinds } from '../../src/core/runner/diagnostics/registry.js';
+import type { Scope, Severity } from '../../src/core/verdicts/table.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { symbols } from '../../src/report/symbols.js';
-import { allKinds } from '../../src/runner/diagnostics/registry.js';
-import type { Scope, Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
 export type Blocks = Readonly<Record<string, string>>;

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { genericProperties } from '../../src/checkers/registry.js';
-import type { Field } from '../../src/options/fields.js';
-import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { withKind } from '../../src/core/base/text/names.js';
+import { genericProperties } from '../../src/core/checkers/registry.js';
+import type { Field } from '../../src/core/options/fields.js';
+import type { BugDefinition, ProtocolDefinition } from '../../src/core/protocol/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { withKind } from '../../src/text/names.js';
 import { type Blocks, code, list, sentence, table } from './generated-blocks.js';
 
 /** The main protocols have a page each, with generated tables. */

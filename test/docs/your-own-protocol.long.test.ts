@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ProtocolSourceError } from '../../src/protocols/kit/check-source.js';
-import { defineProtocol } from '../../src/protocols/kit/define.js';
+import type { ProtocolSourceError } from '../../src/core/protocol/check-source.js';
+import { defineProtocol } from '../../src/core/protocol/define.js';
 import { names, page, section } from './excerpts.js';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';

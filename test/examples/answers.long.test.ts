@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { AN_OUTCOME } from '../../src/features/explore/search/search-goal.js';
-import { artifactOf } from '../../src/platform/formats/artifact-document.js';
-import { compareWithArtifact } from '../../src/platform/formats/artifact-match.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import { artifactOf } from '../../src/operations/store/formats/artifact-document.js';
+import { compareWithArtifact } from '../../src/operations/store/formats/artifact-match.js';
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
 import { acceptorsAsText } from '../../src/report/figures/acceptor-text.js';
 import { storyOf } from '../../src/report/figures/story.js';
 import { effectsOf } from '../../src/report/narration/effects.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
-import { runSeed } from '../../src/runner/run.js';
-import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import { bySteps, explore } from '../explorer/explore.js';
+import { AN_OUTCOME } from '../../src/tools/explore/search/search-goal.js';
+import { bySteps, explore } from '../tools/explore/explore.js';
 import { answerTo, example, logs, outcomesOf } from './example.js';
 
 const accepted = { ballot: 1, value: 'X' };

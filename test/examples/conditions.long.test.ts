@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { answerOf } from '../../src/features/explore/goals/answer-of.js';
-import { exploreJob } from '../../src/features/explore/job.js';
-import { AN_OUTCOME } from '../../src/features/explore/search/search-goal.js';
+import { runSeed } from '../../src/core/runner/run.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
-import { runSeed } from '../../src/runner/run.js';
-import { bySteps } from '../explorer/explore.js';
+import { answerOf } from '../../src/tools/explore/goals/answer-of.js';
+import { exploreJob } from '../../src/tools/explore/job.js';
+import { AN_OUTCOME } from '../../src/tools/explore/search/search-goal.js';
+import { bySteps } from '../tools/explore/explore.js';
 import { answerTo, example, logs } from './example.js';
 
 const NO_MESSAGES = 'if no message is in flight in the given state';

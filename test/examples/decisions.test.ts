@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { reasonsOf } from '../../src/report/narration/reasons.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
-import { recorded } from '../runner/scenario-of.js';
+import { recorded } from '../core/runner/scenario-of.js';
 import { example, logs } from './example.js';
 
 const TRANSFER = 'request c1 coordinator1 transfer participant1 participant2';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../src/core/runner/run.js';
+import { randomStream } from '../../src/core/sim/random/random.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
-import { runSeed } from '../../src/runner/run.js';
-import { randomStream } from '../../src/sim/random/random.js';
 import { example, RAFT } from './example.js';
 
 const ANSWERS = new Set(['ok', 'fail', 'role', 'suspect', 'paxos:learn', 'transaction:decided']);

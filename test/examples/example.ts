@@ -1,10 +1,10 @@
 import type { ProtocolDefinition } from '../../src/api/index.js';
-import { type Answer, type Asked, answerQuestion } from '../../src/features/explore/answer-question.js';
-import { AN_OUTCOME, THE_STATE } from '../../src/features/explore/search/search-goal.js';
-import { withoutPause } from '../../src/runner/turns.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import { bySteps, explore } from '../explorer/explore.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { withoutPause } from '../../src/core/runner/turns.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.js';
+import { AN_OUTCOME, THE_STATE } from '../../src/tools/explore/search/search-goal.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
+import { bySteps, explore } from '../tools/explore/explore.js';
 
 export const RAFT = { use: 'raft', textbook: true };
 

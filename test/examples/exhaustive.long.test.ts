@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { GivenDefinition, ServerState } from '../../src/core/protocol/examples.js';
 import { paxosGiven } from '../../src/protocols/consensus/paxos/given.js';
 import { raftGiven } from '../../src/protocols/consensus/raft/given/index.js';
-import type { GivenDefinition, ServerState } from '../../src/protocols/kit/examples.js';
 import { type Acceptor, paxosStates, type RaftServer, raftStates } from './exhaustive.js';
 
 type States = readonly (readonly ServerState[])[];

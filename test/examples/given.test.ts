@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import { loadScenarios } from '../../src/scenario/index.js';
-import { explore } from '../explorer/explore.js';
-import { recorded } from '../runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
+import { recorded } from '../core/runner/scenario-of.js';
 import { sized } from '../size.js';
+import { explore } from '../tools/explore/explore.js';
 import { answerTo, byNode, example, logs, RAFT, reachVerdictOf } from './example.js';
 import { paxosState, raftState } from './papers.js';
 

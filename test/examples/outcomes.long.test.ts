@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/runner/run.js';
+import { runSeed } from '../../src/core/runner/run.js';
 import { sized } from '../size.js';
 import { byNode, example, outcomesOf, RAFT } from './example.js';
 import { paxosState, possibleLeaders, possibleValues, raftState } from './papers.js';

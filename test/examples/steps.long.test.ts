@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
-import { scenarioWithSteps } from '../../src/features/explore/interactive/saved-steps.js';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { parseRanges, parseSeed } from '../../src/jobs/seeds/seeds.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
+import { parseRanges, parseSeed } from '../../src/operations/workers/jobs/seeds/seeds.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
-import { runSeed } from '../../src/runner/run.js';
-import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
-import { explore } from '../explorer/explore.js';
-import { recorded, scenariosOf } from '../runner/scenario-of.js';
+import { HandsOnSession, takeoverAt } from '../../src/tools/explore/interactive/hands-on.js';
+import { scenarioWithSteps } from '../../src/tools/explore/interactive/saved-steps.js';
+import { recorded, scenariosOf } from '../core/runner/scenario-of.js';
+import { explore } from '../tools/explore/explore.js';
 import { example, logs, outcomesOf } from './example.js';
 
 it.each([1, 2, 3, 4, 5])(

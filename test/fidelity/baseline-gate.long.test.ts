@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { library } from '../api/built.js';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { library } from '../platform/built.js';
 import { sized } from '../size.js';
 
 const SEEDS = 100;

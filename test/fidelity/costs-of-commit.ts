@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
+import { version } from '../../src/core/base/version.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/scenario/index.js';
-import { version } from '../../src/version.js';
 
 /** One row of a cost table, in counts and milliseconds. */
 export interface Costs {

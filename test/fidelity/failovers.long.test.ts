@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { appliesTo, hasFailover, PRESET_SEEDS, PRODUCTS, scenarioOf } from '../../scripts/preset-faults.js';
-import type { Difference } from '../../src/protocols/kit/presets/preset.js';
+import type { Difference } from '../../src/core/protocol/presets/preset.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
 import { FAILOVER_FAULTS } from '../../src/protocols/presets/failover-faults.js';
 import { findPreset } from '../../src/protocols/presets/index.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 
 const page = readFileSync(new URL('./failovers.md', import.meta.url), 'utf8');
 

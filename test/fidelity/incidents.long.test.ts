@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/scenario/index.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 
 it.each(readdirSync('scenarios/incidents'))('%s has the reported outcome in every variant', (name) => {
   const file = `scenarios/incidents/${name}`;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import { loadScenarios } from '../../src/scenario/index.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 import { sized } from '../size.js';
 
 const FILE = 'test/fidelity/supermarket.yaml';

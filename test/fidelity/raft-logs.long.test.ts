@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
+import { SteppedRun } from '../../src/core/runner/stepped-run.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import type { NodeDisk } from '../../src/core/sim/disk/node-disk.js';
+import type { NodeId } from '../../src/core/sim/message.js';
+import { PASS } from '../../src/core/sim/network/message-types.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
-import { SteppedRun } from '../../src/runner/stepped-run.js';
-import { loadScenarios } from '../../src/scenario/index.js';
-import type { NodeDisk } from '../../src/sim/disk/node-disk.js';
-import type { NodeId } from '../../src/sim/message.js';
-import { PASS } from '../../src/sim/network/message-types.js';
 
 interface Start {
   readonly term: number;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { median, runsOf } from '../presets/run.js';
+import { median, runsOf } from '../protocols/presets/run.js';
 import { sized } from '../size.js';
 
 const consul = 'consul, raft_prevote_disabled: true, raft_multiplier:';

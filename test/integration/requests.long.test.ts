@@ -2,24 +2,24 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { faults } from '../../src/faults/registry.js';
-import { keepsDown } from '../../src/faults/traits.js';
-import { compare } from '../../src/features/compare/node/index.js';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
-import { LATENCY } from '../../src/metrics/availability/operation-latency.js';
-import { metricsOf } from '../../src/metrics/registry.js';
-import { withReferencedFiles } from '../../src/platform/load/referenced-files.js';
+import { faults } from '../../src/core/faults/registry.js';
+import { keepsDown } from '../../src/core/faults/traits.js';
+import { LATENCY } from '../../src/core/metrics/availability/operation-latency.js';
+import { metricsOf } from '../../src/core/metrics/registry.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../src/core/scenario/index.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import { mixes } from '../../src/core/scenario/sections/faults/mixes.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
+import { withReferencedFiles } from '../../src/operations/load/referenced-files.js';
 import { byzantineGenerals } from '../../src/protocols/byzantine/byzantine-generals/index.js';
 import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
 import { twoPhaseCommit } from '../../src/protocols/commit/two-phase-commit/index.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { presets } from '../../src/protocols/presets/index.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/scenario/index.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import { mixes } from '../../src/scenario/sections/faults/mixes.js';
+import { compare } from '../../src/tools/compare/node/index.js';
 import { directoryWith } from '../cli/binary.js';
 
 const base = {

@@ -2,10 +2,10 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Draws } from '../../src/sim/random/draws.js';
-import { randomStream } from '../../src/sim/random/random.js';
+import { Draws } from '../../src/core/sim/random/draws.js';
+import { randomStream } from '../../src/core/sim/random/random.js';
+import { library, written } from '../api/built.js';
 import { directoryWith, root, splitbrain } from '../cli/binary.js';
-import { library, written } from '../platform/built.js';
 import { sized } from '../size.js';
 
 const raft = { protocol: 'raft', nodes: 3, clients: { count: 1, rate: '10/s' }, run: { for: '2s', seeds: 6 } };

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, protocols } from '../../src/api/index.js';
-import type { PropertyContext } from '../../src/checkers/property.js';
-import { EXPECT_FIELDS } from '../../src/scenario/fields/table.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import type { PropertyContext } from '../../src/core/checkers/property.js';
+import { EXPECT_FIELDS } from '../../src/core/scenario/fields/table.js';
+import { scenarioOf } from '../core/runner/scenario-of.js';
 import { FORMS, OVERRIDES } from './account/forms.js';
 import { firstSeedOf } from './account/trial.js';
 

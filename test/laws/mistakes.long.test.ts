@@ -4,10 +4,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { workloads } from '../../src/workloads/registry.js';
+import { workloads } from '../../src/core/workloads/registry.js';
+import { library } from '../api/built.js';
+import { sharedWorker } from '../api/shared-worker.js';
 import { temporaryDirectory } from '../cli/binary.js';
-import { library } from '../platform/built.js';
-import { sharedWorker } from '../platform/shared-worker.js';
 import { sampled, sized } from '../size.js';
 import { isDetectable, isExempt } from './mistakes/exemptions.js';
 

@@ -1,17 +1,17 @@
 // A fault at a fixed time must meet the periodic timers in all their phases. A built-in protocol that obeys this law
 // needs no reruns with later faults.
 import { describe, expect, it } from 'vitest';
-import { REACTION_TIMES } from '../../src/metrics/registry.js';
+import { REACTION_TIMES } from '../../src/core/metrics/registry.js';
+import { coversPhases } from '../../src/core/runner/reruns/shift.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { longestPeriodOf } from '../../src/core/scenario/periods/periods.js';
+import { longestTimeoutUs } from '../../src/core/scenario/recovery-allowance.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import type { Listener } from '../../src/core/sim/listening/listener.js';
+import type { World } from '../../src/core/sim/world.js';
 import { presets } from '../../src/protocols/presets/index.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { coversPhases } from '../../src/runner/reruns/shift.js';
-import { runSeed } from '../../src/runner/run.js';
-import { longestPeriodOf } from '../../src/scenario/periods/periods.js';
-import { longestTimeoutUs } from '../../src/scenario/recovery-allowance.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Listener } from '../../src/sim/listening/listener.js';
-import type { World } from '../../src/sim/world.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 import { sized } from '../size.js';
 
 const SEEDS = Array.from({ length: sized(50, 400) }, (_, index) => index + 1);

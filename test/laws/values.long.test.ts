@@ -4,8 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import { library } from '../api/built.js';
 import { temporaryDirectory } from '../cli/binary.js';
-import { library } from '../platform/built.js';
 import { sampled } from '../size.js';
 import { HOLDERS } from './values/holders.mjs';
 

@@ -1,17 +1,17 @@
 // A valid file works with every command. To try other files, set NEWCOMER_SEED to any word.
 import { expect, it } from 'vitest';
-import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
-import { survives } from '../../src/features/hunt/generate/one-off-scenario.js';
-import { probe } from '../../src/features/hunt/generate/probe.js';
-import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { withoutNamedNemesis } from '../../src/features/hunt/node/configurations.js';
-import { parseChanges } from '../../src/platform/load/changes.js';
-import { selectScenarios } from '../../src/platform/load/select.js';
+import { withoutPause } from '../../src/core/runner/turns.js';
+import { losesMessages } from '../../src/core/scenario/loses-messages.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import { parseChanges } from '../../src/operations/load/changes.js';
+import { selectScenarios } from '../../src/operations/load/select.js';
 import { reporters } from '../../src/report/reporters/registry.js';
-import { withoutPause } from '../../src/runner/turns.js';
-import { losesMessages } from '../../src/scenario/loses-messages.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
+import { BaseScenario } from '../../src/tools/hunt/generate/base-scenario.js';
+import { survives } from '../../src/tools/hunt/generate/one-off-scenario.js';
+import { probe } from '../../src/tools/hunt/generate/probe.js';
+import { SEEDS_PER_SCENARIO } from '../../src/tools/hunt/generate/result.js';
+import { ScenarioGenerator } from '../../src/tools/hunt/generate/scenario-generator.js';
+import { withoutNamedNemesis } from '../../src/tools/hunt/node/configurations.js';
 import { sized } from '../size.js';
 import { type NewcomerFile, newcomerFile } from './files.js';
 import { EXIT, type Outcome, Session } from './session.js';

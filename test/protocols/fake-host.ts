@@ -1,11 +1,11 @@
-import type { Fields } from '../../src/options/fields.js';
-import { defaultOf } from '../../src/scenario/fields/leaf.js';
-import { NodeDisk } from '../../src/sim/disk/node-disk.js';
-import type { Observation } from '../../src/sim/listening/observation.js';
-import type { Message, NodeId } from '../../src/sim/message.js';
-import type { Host } from '../../src/sim/node.js';
-import { type RandomStream, randomStream } from '../../src/sim/random/random.js';
-import { Signatures, type Signed } from '../../src/sim/signatures.js';
+import type { Fields } from '../../src/core/options/fields.js';
+import { defaultOf } from '../../src/core/scenario/fields/leaf.js';
+import { NodeDisk } from '../../src/core/sim/disk/node-disk.js';
+import type { Observation } from '../../src/core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../src/core/sim/message.js';
+import type { Host } from '../../src/core/sim/node.js';
+import { type RandomStream, randomStream } from '../../src/core/sim/random/random.js';
+import { Signatures, type Signed } from '../../src/core/sim/signatures.js';
 
 /** Where a node's effects end up that is driven by hand: one event in, effects out. */
 export class FakeHost implements Host {

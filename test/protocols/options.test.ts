@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Field } from '../../src/options/fields.js';
+import type { Field } from '../../src/core/options/fields.js';
+import { defineProtocol } from '../../src/core/protocol/define.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { slowestAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/core/scenario/recovery-allowance.js';
+import { optionsFor } from '../../src/core/scenario/server-plans.js';
+import { Node } from '../../src/core/sim/node.js';
+import { constant } from '../../src/core/sim/random/distributions.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
-import { defineProtocol } from '../../src/protocols/kit/define.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import { slowestAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
-import { optionsFor } from '../../src/scenario/server-plans.js';
-import { Node } from '../../src/sim/node.js';
-import { constant } from '../../src/sim/random/distributions.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { scenarioOf, scenariosOf } from '../core/runner/scenario-of.js';
 
 it.each(protocols)('$name reads no undeclared option whose name a derived protocol could use', ({ name, options }) => {
   const scenario = scenariosOf(`scenario: test

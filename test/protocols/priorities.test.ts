@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { hardCase, type Recorded, scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { hardCase, type Recorded, scenariosOf } from '../core/runner/scenario-of.js';
 
 const SEEDS = [1, 2, 3];
 

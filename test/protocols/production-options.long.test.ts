@@ -1,8 +1,8 @@
 // `hunt` leaves the options of 0.9.0 at their defaults, so that stored hunts keep their scenarios. These tests draw them.
 import { afterAll, describe, expect, it } from 'vitest';
-import { Draws } from '../../src/sim/random/draws.js';
-import { randomStream } from '../../src/sim/random/random.js';
-import { library } from '../platform/built.js';
+import { Draws } from '../../src/core/sim/random/draws.js';
+import { randomStream } from '../../src/core/sim/random/random.js';
+import { library } from '../api/built.js';
 import { sized } from '../size.js';
 
 const CONFIGURATIONS = sized(1, 20);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../src/platform/operations/run.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import { run } from '../../src/operations/run.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { sampled, sized } from '../size.js';
 

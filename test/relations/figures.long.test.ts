@@ -1,12 +1,12 @@
 // Relations between the figures of a run, which hold however the metrics are implemented.
 import { describe, expect, it } from 'vitest';
-import { defineMetrics, type MeasuredRun, type Sample } from '../../src/metrics/metric.js';
-import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/metrics/timeline/periods.js';
-import { isAbandoned } from '../../src/metrics/timeline/vacancies.js';
-import type { RunResult } from '../../src/runner/result.js';
-import { runSeed } from '../../src/runner/run.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { defineMetrics, type MeasuredRun, type Sample } from '../../src/core/metrics/metric.js';
+import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/core/metrics/timeline/periods.js';
+import { isAbandoned } from '../../src/core/metrics/timeline/vacancies.js';
+import type { RunResult } from '../../src/core/runner/result.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 import { sampled, sized } from '../size.js';
 import { type Cell, cells, distantFaultCells, documentOf, lightCells, RATES } from './figures-grid.js';
 

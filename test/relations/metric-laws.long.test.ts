@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Laws, lawsOf } from '../../src/metrics/laws.js';
-import type { Metric } from '../../src/metrics/metric.js';
-import { metricsOf } from '../../src/metrics/registry.js';
-import { intervalOf, unpairedDifference } from '../../src/metrics/statistics/difference.js';
-import type { ScenarioResult } from '../../src/runner/result.js';
+import { type Laws, lawsOf } from '../../src/core/metrics/laws.js';
+import type { Metric } from '../../src/core/metrics/metric.js';
+import { metricsOf } from '../../src/core/metrics/registry.js';
+import { intervalOf, unpairedDifference } from '../../src/core/metrics/statistics/difference.js';
+import type { ScenarioResult } from '../../src/core/runner/result.js';
 import { swept, systems } from './systems.js';
 
 /** The metrics that obey a law and have samples in all the results. */

@@ -4,10 +4,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { metricsOf } from '../../src/metrics/registry.js';
-import { runSeed } from '../../src/runner/run.js';
-import { version } from '../../src/version.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { version } from '../../src/core/base/version.js';
+import { metricsOf } from '../../src/core/metrics/registry.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 import { sampled } from '../size.js';
 import { type Cell, cells, documentOf } from './figures-grid.js';
 

@@ -1,8 +1,8 @@
-import type { ScenarioResult } from '../../src/runner/result.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { randomStream } from '../../src/sim/random/random.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import type { ScenarioResult } from '../../src/core/runner/result.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { randomStream } from '../../src/core/sim/random/random.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 import { sized } from '../size.js';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withNewName } from '../../src/migrations/names.js';
+import { withNewName } from '../../src/operations/store/migrations/names.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 const STORED = join(root, 'test', 'released', 'stored');

@@ -1,9 +1,9 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { catalogue } from '../../src/cli/catalogue.js';
-import { parseReporters } from '../../src/cli-kit/reporters.js';
-import { Reporting } from '../../src/cli-kit/reporting.js';
-import { writeCheckReports } from '../../src/features/check/cli/check-output.js';
-import { Stop } from '../../src/platform/pool/stop.js';
+import { writeCheckReports } from '../../src/cli/commands/check/check-output.js';
+import { parseReporters } from '../../src/cli/output/reporters.js';
+import { Reporting } from '../../src/cli/output/reporting.js';
+import { Stop } from '../../src/operations/workers/pool/stop.js';
 import { plainPainter, type Reporter, reporters } from '../../src/report/index.js';
 import { failed, leaderCrash, passed, runOf } from './fixtures.js';
 

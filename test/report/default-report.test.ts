@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/result.js';
 import { chalkPainter, defaultReport, diagnose, type FailureDetail, plainPainter } from '../../src/report/index.js';
 import { widthOf } from '../../src/report/terminal/text.js';
-import type { RunResult, ScenarioResult } from '../../src/runner/result.js';
 import {
   expectation,
   failed,

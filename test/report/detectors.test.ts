@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
 import { waitsOf } from '../../src/report/diagnosis/waits.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 
 it('the recovery phases of a detector end at detection', () => {
   const [scenario] = scenariosOf(

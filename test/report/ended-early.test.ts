@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../src/jobs/default-registry.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../src/core/scenario/load.js';
+import { defaultRegistry } from '../../src/operations/default-registry.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/scenario/load.js';
 
 it('names each check once if the run ends at a step that does not apply', () => {
   const text = '{ scenario: a, protocol: two-phase-commit, steps: [deliver coordinator1 participant1 Prepare] }';

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { histogramOf } from '../../src/metrics/statistics/histogram.js';
-import { SampleCounts } from '../../src/metrics/statistics/sample-counts.js';
+import { histogramOf } from '../../src/core/metrics/statistics/histogram.js';
+import { SampleCounts } from '../../src/core/metrics/statistics/sample-counts.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
-import * as oneByOne from '../metrics/one-by-one.js';
+import * as oneByOne from '../core/metrics/one-by-one.js';
 import { failed, passed, resultOf, runOf } from './fixtures.js';
 
 const verbose = { painter: plainPainter, columns: 80, verbose: true };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { shortenedMessage } from '../../src/core/base/text/shorten.js';
+import { stackWithinRun } from '../../src/core/runner/stack.js';
 import { formatTimeline } from '../../src/report/counterexample/format-timeline.js';
 import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.js';
 import { githubReport } from '../../src/report/reporters/github.js';
-import { stackWithinRun } from '../../src/runner/stack.js';
-import { shortenedMessage } from '../../src/text/shorten.js';
 import { failed, resultOf, runOf } from './fixtures.js';
 
 function throwing(message: string) {

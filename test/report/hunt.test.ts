@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { HuntResult } from '../../src/features/hunt/generate/result.js';
-import { HuntTally } from '../../src/features/hunt/generate/tally.js';
-import { huntText } from '../../src/features/hunt/report.js';
-import { hasSameSettings, isSameSystem, signatureOf } from '../../src/platform/corpus/signature.js';
+import { hasSameSettings, isSameSystem, signatureOf } from '../../src/operations/store/corpus/signature.js';
 import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
 import { plainPainter } from '../../src/report/painter.js';
 import type { Shrunk } from '../../src/report/results/shrinking.js';
+import type { HuntResult } from '../../src/tools/hunt/generate/result.js';
+import { HuntTally } from '../../src/tools/hunt/generate/tally.js';
+import { huntText } from '../../src/tools/hunt/report.js';
 import { leaderCrash, runOf, twoLeaders } from './fixtures.js';
 
 describe('the report of a hunt', () => {

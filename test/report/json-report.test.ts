@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import schema from '../../schema/report.json' with { type: 'json' };
+import type { RunResult, ScenarioResult } from '../../src/core/runner/result.js';
+import { CHECK_KINDS } from '../../src/core/verdicts/unchecked.js';
 import { jsonReport, reportDocument } from '../../src/report/index.js';
 import { jsonReportChunks } from '../../src/report/reporters/json.js';
-import type { RunResult, ScenarioResult } from '../../src/runner/result.js';
-import { CHECK_KINDS } from '../../src/verdicts/unchecked.js';
 import { failed, leaderCrash, passed, resultOf, runOf } from './fixtures.js';
 import { violations } from './schema-check.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { ClientOutage, RunResult } from '../../src/core/runner/result.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
-import type { ClientOutage, RunResult } from '../../src/runner/result.js';
 import { swept } from '../relations/systems.js';
 import { resultOf, runOf } from './fixtures.js';
 

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../src/core/runner/run.js';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { github } from '../../src/report/reporters/github.js';
 import { json } from '../../src/report/reporters/json.js';
@@ -6,9 +8,7 @@ import { junit } from '../../src/report/reporters/junit.js';
 import { markdown } from '../../src/report/reporters/markdown.js';
 import { ndjson } from '../../src/report/reporters/ndjson.js';
 import type { Reporter } from '../../src/report/reporters/reporter.js';
-import { runSeed } from '../../src/runner/run.js';
-import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { scenarioOf } from '../core/runner/scenario-of.js';
 
 function oneSeed(bound: string) {
   const scenario = scenarioOf(

@@ -1,10 +1,10 @@
 // What reports say about the periods behind their figures, and about periods that the end of a run cuts short.
 import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
 import { defaultReport, formatTimeline, jsonReport, plainPainter } from '../../src/report/index.js';
 import { shownPeriodsOf } from '../../src/report/measured-periods.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 
 const layout = { painter: plainPainter, columns: 200 };
 

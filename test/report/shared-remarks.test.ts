@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 
 it('prints a remark once, below the names of all variants that have it', () => {
   const text = `scenario: a

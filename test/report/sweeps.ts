@@ -1,7 +1,7 @@
-import type { ScenarioResult } from '../../src/runner/result.js';
-import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import type { ScenarioResult } from '../../src/core/runner/result.js';
+import { runSeed } from '../../src/core/runner/run.js';
+import { Sweep } from '../../src/core/runner/sweep/sweep.js';
+import { scenariosOf } from '../core/runner/scenario-of.js';
 
 /** Runs the seeds of each variant of a scenario in this process. */
 export function sweepsOf(fields: object): readonly ScenarioResult[] {

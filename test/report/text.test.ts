@@ -1,5 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { harmless, jsonText, visibleLines } from '../../src/core/base/text/display.js';
+import type { RunResult } from '../../src/core/runner/result.js';
+import { FaultFreeResponses } from '../../src/core/runner/sweep/fault-free-responses.js';
 import {
   cut,
   cutAtWord,
@@ -13,9 +16,6 @@ import {
   widthOf,
   wrap,
 } from '../../src/report/terminal/text.js';
-import type { RunResult } from '../../src/runner/result.js';
-import { FaultFreeResponses } from '../../src/runner/sweep/fault-free-responses.js';
-import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
 import { runOf } from './fixtures.js';
 
 function gapOf(runs: readonly RunResult[]): number | null {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { TraceRow } from '../../src/core/runner/result.js';
+import { Evidence } from '../../src/core/runner/sweep/evidence.js';
 import { statesTable } from '../../src/report/counterexample/states.js';
 import { formatTimeline, narrate, plainPainter, quoted, reproduceCommand } from '../../src/report/index.js';
 import { widthOf } from '../../src/report/terminal/text.js';
-import type { TraceRow } from '../../src/runner/result.js';
-import { Evidence } from '../../src/runner/sweep/evidence.js';
 import { leaderCrash, twoLeaders, twoLeadersTrace } from './fixtures.js';
 
 const options = { painter: plainPainter, columns: 80, leaderRole: 'leader' };

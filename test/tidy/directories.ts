@@ -157,7 +157,7 @@ export function checkPluginKinds({ path, text }: Source): readonly Finding[] {
     .map((match) => ({
       path,
       line: lineAt(text, match.index),
-      advice: `instead of ${match[0]}, use a capability or a method of the plugin (src/runner/plugin.ts)`,
+      advice: `instead of ${match[0]}, use a capability or a method of the plugin (src/core/runner/plugin.ts)`,
     }));
 }
 

@@ -3,12 +3,12 @@ import { blank, type Finding, lineAt, type Source } from './source.js';
 /** The files that read source files, users' commands or the output of other programs. */
 const READERS: readonly string[] = [
   // Reads the names and messages that earlier releases have stored.
-  'src/migrations/reports.ts',
-  'src/migrations/regressions.ts',
-  'src/text/causes.ts',
+  'src/operations/store/migrations/reports.ts',
+  'src/operations/store/migrations/regressions.ts',
+  'src/core/base/text/causes.ts',
   'src/cli/commands/new.ts',
-  'src/runner/steps/play-command.ts',
-  'src/platform/isolation/isolation.ts',
+  'src/core/runner/steps/play-command.ts',
+  'src/operations/load/isolation/isolation.ts',
   'src/programs/async/guest/failure.ts',
   'src/programs/async/guest/gaps.ts',
   'src/programs/async/guest/modules/postgres/races.ts',
@@ -20,13 +20,13 @@ const READERS: readonly string[] = [
   'src/programs/wasm/go-module.ts',
   'src/programs/wasm/instance.ts',
   'src/programs/os/net/http-labels.ts',
-  'src/environment/build-tools.ts',
-  'src/environment/bundled-paths.ts',
+  'src/io/build-tools.ts',
+  'src/io/bundled-paths.ts',
   'src/programs/async/node/bundle.ts',
   'src/programs/native/node/installed-software.ts',
   'src/programs/wasm/node/go-tool.ts',
-  'src/platform/project/imported-files.ts',
-  'src/platform/testing/vitest-plugin.ts',
+  'src/operations/load/project/imported-files.ts',
+  'src/api/testing/vitest-plugin.ts',
 ];
 
 /** A word beside a space marks a phrase, as opposed to a name. */

@@ -31,7 +31,7 @@ export function readSources(directory = 'src'): readonly Source[] {
 }
 
 /**
- * Returns the top-level directory, such as `sim` for `src/sim/network/network.ts`, or '' for a file directly under
+ * Returns the top-level directory, such as `sim` for `src/core/sim/network/network.ts`, or '' for a file directly under
  * src/.
  */
 export function directoryOf(path: string): string {

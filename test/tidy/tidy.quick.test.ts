@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { livenessProperties } from '../../src/checkers/liveness/registry.js';
-import { metricsOf } from '../../src/metrics/registry.js';
+import { version } from '../../src/core/base/version.js';
+import { livenessProperties } from '../../src/core/checkers/liveness/registry.js';
+import { metricsOf } from '../../src/core/metrics/registry.js';
 import { reporters } from '../../src/report/index.js';
-import { version } from '../../src/version.js';
 import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.js';
 import { checkImports, checkPluginKinds, isBelow, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
@@ -38,7 +38,7 @@ const reporterNames: Vocabulary = {
 const liveness: Vocabulary = {
   kind: 'liveness property',
   names: livenessProperties.map(({ name }) => name),
-  home: 'src/checkers/liveness/',
+  home: 'src/core/checkers/liveness/',
   exceptions: [
     { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /^src\/protocols\//, after: /caughtBy: $/, because: 'a planted bug names what must catch it' },
@@ -57,7 +57,7 @@ const liveness: Vocabulary = {
 const metricNames: Vocabulary = {
   kind: 'metric',
   names: metricsOf({}).map(({ name }) => name),
-  home: 'src/metrics/',
+  home: 'src/core/metrics/',
   exceptions: [
     { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /\/figures\.ts$/, because: 'its sentences on service and cost are made of certain metrics' },
@@ -73,7 +73,7 @@ describe('the sources', () => {
     ['do not ask for the kind of a plugin in the simulator', checkPluginKinds],
     ['use no banned name', checkBans],
     ['do not read their own messages', checkPhrases],
-    ['format quantities only in src/text', checkQuantities],
+    ['format quantities only in src/core/base/text', checkQuantities],
     ['know Node only where they may', checkNodeImports],
     ['keep no state in modules', checkModuleState],
     ['ask faults for their traits, and for no verb', checkVerbs],
@@ -106,68 +106,68 @@ describe('the import table', () => {
   });
 
   it.each([
-    ['src/collections/a.ts', "import { nearest } from '../text/nearest.js';"],
-    ['src/plugin/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
-    ['src/sim/a.ts', "declare module '../runner/run.js' {}"],
+    ['src/core/base/collections/a.ts', "import { nearest } from '../text/nearest.js';"],
+    ['src/core/plugin/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
+    ['src/core/sim/a.ts', "declare module '../runner/run.js' {}"],
     ['src/programs/wasm/node/a.ts', "import type { Job } from '../../../jobs/job.js';"],
     ['src/programs/wasm/a.ts', "import { isFile } from '../../environment/files.js';"],
-    ['src/features/hunt/cli/a.ts', "import { main } from '../../../cli/main.js';"],
-    ['src/entries/node.ts', "export { main } from '../cli/main.js';"],
-    ['src/platform/pool/jobs.ts', "import { huntJobs } from '../../features/hunt/node/jobs.js';"],
-    ['src/sim/a.ts', "import { Raft } from '../protocols/raft/raft.js';"],
-    ['src/sim/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
-    ['src/sim/deep/a.ts', "export { parse } from '../../scenario/index.js';"],
-    ['src/models/a.ts', "import type { NodeId } from '../sim/message.js';"],
-    ['src/checkers/a.ts', "import { Simulation } from '../sim/simulation.js';"],
-    ['src/metrics/a.ts', "import { Simulation } from '../sim/simulation.js';"],
+    ['src/cli/commands/hunt/a.ts', "import { main } from '../../../cli/main.js';"],
+    ['src/api/node/index.ts', "export { main } from '../cli/main.js';"],
+    ['src/operations/workers/pool/jobs.ts', "import { huntJobs } from '../../features/hunt/node/jobs.js';"],
+    ['src/core/sim/a.ts', "import { Raft } from '../protocols/raft/raft.js';"],
+    ['src/core/sim/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
+    ['src/core/sim/deep/a.ts', "export { parse } from '../../scenario/index.js';"],
+    ['src/core/models/a.ts', "import type { NodeId } from '../sim/message.js';"],
+    ['src/core/checkers/a.ts', "import { Simulation } from '../sim/simulation.js';"],
+    ['src/core/metrics/a.ts', "import { Simulation } from '../sim/simulation.js';"],
     ['src/report/a.ts', "import { loadScenarios } from '../scenario/load.js';"],
-    ['src/jobs/a.ts', "import { Stop } from '../platform/pool/stop.js';"],
+    ['src/operations/workers/jobs/a.ts', "import { Stop } from '../platform/pool/stop.js';"],
     ['src/platform/a.ts', "import { warn } from '../cli-kit/terminal.js';"],
-    ['src/runner/a.ts', "import { print } from '../cli/terminal.js';"],
-    ['src/scenario/a.ts', "import { runSeed } from '../runner/run.js';"],
-    ['src/faults/a.ts', "const lazily = () => import('../runner/run.js');"],
-    ['src/faults/a.ts', "let plan: import('../runner/run.js').Plan | undefined;"],
-    ['src/sim/a.ts', "import 'yaml';"],
-    ['src/scenario/a.ts', "import chalk from 'chalk';"],
+    ['src/core/runner/a.ts', "import { print } from '../cli/terminal.js';"],
+    ['src/core/scenario/a.ts', "import { runSeed } from '../runner/run.js';"],
+    ['src/core/faults/a.ts', "const lazily = () => import('../runner/run.js');"],
+    ['src/core/faults/a.ts', "let plan: import('../runner/run.js').Plan | undefined;"],
+    ['src/core/sim/a.ts', "import 'yaml';"],
+    ['src/core/scenario/a.ts', "import chalk from 'chalk';"],
     ['src/protocols/a.ts', "import { Raft } from '../index.js';"],
     ['src/attic/a.ts', ''],
-    ['src/runner/a.ts', "import type { Hunted } from '../features/hunt/result.js';"],
+    ['src/core/runner/a.ts', "import type { Hunted } from '../features/hunt/result.js';"],
     ['src/platform/a.ts', "import { hunt } from '../features/hunt/node/index.js';"],
     ['src/report/a.ts', "import type { Job } from '../jobs/job.js';"],
-    ['src/features/hunt/a.ts', "import { hunt } from './node/index.js';"],
-    ['src/features/hunt/a.ts', "import { Stop } from '../../platform/pool/stop.js';"],
-    ['src/features/hunt/node/a.ts', "import { warn } from '../../../cli-kit/terminal.js';"],
-    ['src/features/hunt/a.ts', "import { compare } from '../compare/compare.js';"],
-    ['src/runner/a.ts', "import { GapWatch } from '../programs/checks/gaps.js';"],
+    ['src/tools/hunt/a.ts', "import { hunt } from './node/index.js';"],
+    ['src/tools/hunt/a.ts', "import { Stop } from '../../platform/pool/stop.js';"],
+    ['src/tools/hunt/node/a.ts', "import { warn } from '../../../cli-kit/terminal.js';"],
+    ['src/tools/hunt/a.ts', "import { compare } from '../compare/compare.js';"],
+    ['src/core/runner/a.ts', "import { GapWatch } from '../programs/checks/gaps.js';"],
     ['src/report/a.ts', "import type { Segment } from '../programs/os/net/segment.js';"],
-    ['src/plugin/a.ts', "import type { ServerOptions } from '../programs/servers/options.js';"],
-    ['src/plugin/a.ts', "import { Run } from '../runner/run.js';"],
+    ['src/core/plugin/a.ts', "import type { ServerOptions } from '../programs/servers/options.js';"],
+    ['src/core/plugin/a.ts', "import { Run } from '../runner/run.js';"],
     ['src/programs/os/a.ts', "import { defineProtocol } from '../../protocols/kit/define.js';"],
     ['src/programs/servers/a.ts', "import type { Run } from '../../runner/run.js';"],
     ['src/programs/servers/a.ts', "import { GapWatch } from '../checks/gaps.js';"],
     ['src/programs/native/a.ts', "import { wasmPrograms } from '../wasm/index.js';"],
     ['src/programs/index.ts', "export { launcher } from './external/node/launcher.js';"],
-    ['src/jobs/a.ts', "import { programsOf } from '../programs/node.js';"],
+    ['src/operations/workers/jobs/a.ts', "import { programsOf } from '../programs/node.js';"],
     ['src/programs/attic/a.ts', "import { Node } from '../../sim/node.js';"],
-    ['src/sim/a.ts', "import {\n  one,\n  two,\n} from '../runner/run.js';"],
+    ['src/core/sim/a.ts', "import {\n  one,\n  two,\n} from '../runner/run.js';"],
   ])('rejects %s: %s', (path, text) => {
     expect(checkImports({ path, text })).toHaveLength(1);
   });
 
   it.each([
-    ['src/sim/a.ts', "import { Network } from './network.js';"],
+    ['src/core/sim/a.ts', "import { Network } from './network.js';"],
     ['src/protocols/consensus/raft/a.ts', "import { Node } from '../../sim/node.js';"],
-    ['src/checkers/a.ts', "import type { World } from '../sim/world.js';"],
+    ['src/core/checkers/a.ts', "import type { World } from '../sim/world.js';"],
     ['src/report/a.ts', "import type { RunResult } from '../runner/result.js';"],
     ['src/cli/a.ts', "const { run } = await import('../runner/run.js');"],
-    ['src/sim/a.ts', "// import { Raft } from '../protocols/raft/raft.js';"],
-    ['src/sim/random/random.ts', "import alea from 'seedrandom/lib/alea.js';"],
+    ['src/core/sim/a.ts', "// import { Raft } from '../protocols/raft/raft.js';"],
+    ['src/core/sim/random/random.ts', "import alea from 'seedrandom/lib/alea.js';"],
   ])('allows %s: %s', (path, text) => {
     expect(checkImports({ path, text })).toEqual([]);
   });
 
   it('reports the line at which the import ends', () => {
-    expect(lines(checkImports, 'src/sim/a.ts', "\nimport {\n  one,\n} from '../runner/run.js';")).toEqual([4]);
+    expect(lines(checkImports, 'src/core/sim/a.ts', "\nimport {\n  one,\n} from '../runner/run.js';")).toEqual([4]);
   });
 });
 
@@ -181,60 +181,60 @@ describe('the rule for quantities', () => {
     "const noun = count === 1 ? 'seed' : 'seeds';",
     "const text = count === 1 ? '1 seed' : `${count} seeds`;",
   ])('rejects %s', (text) => {
-    expect(lines(checkQuantities, 'src/runner/a.ts', text)).toEqual([1]);
-    expect(lines(checkQuantities, 'src/text/a.ts', text)).toEqual([]);
+    expect(lines(checkQuantities, 'src/core/runner/a.ts', text)).toEqual([1]);
+    expect(lines(checkQuantities, 'src/core/base/text/a.ts', text)).toEqual([]);
   });
 
   it('allows a change of unit in a computation', () => {
-    expect(lines(checkQuantities, 'src/runner/a.ts', 'const milliseconds = timeUs / 1000;')).toEqual([]);
+    expect(lines(checkQuantities, 'src/core/runner/a.ts', 'const milliseconds = timeUs / 1000;')).toEqual([]);
   });
 });
 
 describe('the bans', () => {
   it.each([
-    ['src/sim/a.ts', 'const x = Math.random();'],
+    ['src/core/sim/a.ts', 'const x = Math.random();'],
     ['src/cli/a.ts', 'const x = Math.random();'],
-    ['src/runner/a.ts', 'const x = Date.now();'],
+    ['src/core/runner/a.ts', 'const x = Date.now();'],
     ['src/report/a.ts', 'const x = new Date();'],
-    ['src/metrics/a.ts', 'const x = performance.now();'],
-    ['src/sim/a.ts', 'setTimeout(run, 1);'],
-    ['src/runner/a.ts', 'setImmediate(run);'],
-    ['src/sim/a.ts', 'globalThis.setInterval(run, 1);'],
-    ['src/sim/a.ts', 'const x = process.hrtime.bigint();'],
-    ['src/scenario/a.ts', 'const home = process.env.HOME;'],
-    ['src/sim/a.ts', 'export async function run() {}'],
+    ['src/core/metrics/a.ts', 'const x = performance.now();'],
+    ['src/core/sim/a.ts', 'setTimeout(run, 1);'],
+    ['src/core/runner/a.ts', 'setImmediate(run);'],
+    ['src/core/sim/a.ts', 'globalThis.setInterval(run, 1);'],
+    ['src/core/sim/a.ts', 'const x = process.hrtime.bigint();'],
+    ['src/core/scenario/a.ts', 'const home = process.env.HOME;'],
+    ['src/core/sim/a.ts', 'export async function run() {}'],
     ['src/protocols/a.ts', 'const x = new Promise(() => {});'],
-    ['src/workloads/a.ts', 'for await (const x of y) {}'],
-    ['src/sim/a.ts', 'const x = crypto.getRandomValues(y);'],
-    ['src/sim/a.ts', 'const x = new WeakRef(y);'],
+    ['src/core/workloads/a.ts', 'for await (const x of y) {}'],
+    ['src/core/sim/a.ts', 'const x = crypto.getRandomValues(y);'],
+    ['src/core/sim/a.ts', 'const x = new WeakRef(y);'],
     ['src/report/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
-    ['src/sim/a.ts', 'const x = Math.log(y);'],
-    ['src/sim/a.ts', 'const x = 2 ** y;'],
-    ['src/sim/a.ts', 'const x = 1.5 ** 2;'],
-    ['src/sim/a.ts', 'const x = `${Math.random()}`;'],
-    ['src/sim/a.ts', "const x = 'it''s'; const y = Date.now();"],
+    ['src/core/sim/a.ts', 'const x = Math.log(y);'],
+    ['src/core/sim/a.ts', 'const x = 2 ** y;'],
+    ['src/core/sim/a.ts', 'const x = 1.5 ** 2;'],
+    ['src/core/sim/a.ts', 'const x = `${Math.random()}`;'],
+    ['src/core/sim/a.ts', "const x = 'it''s'; const y = Date.now();"],
   ])('reject %s: %s', (path, text) => {
     expect(checkBans({ path, text }).length).toBeGreaterThan(0);
   });
 
   it.each([
-    ['src/sim/a.ts', '// Date and Math.random are banned'],
-    ['src/sim/a.ts', '/** Not a Promise. */\nconst x = 1;'],
-    ['src/sim/a.ts', "const x = 'await the Date';"],
-    ['src/sim/a.ts', 'const x = `await ${name} on Date`;'],
-    ['src/sim/a.ts', 'const x = 2 ** -53;'],
-    ['src/sim/a.ts', 'const updateDateless = 1;'],
-    ['src/sim/a.ts', 'const x = Math.sqrt(2) + Math.floor(3.5);'],
+    ['src/core/sim/a.ts', '// Date and Math.random are banned'],
+    ['src/core/sim/a.ts', '/** Not a Promise. */\nconst x = 1;'],
+    ['src/core/sim/a.ts', "const x = 'await the Date';"],
+    ['src/core/sim/a.ts', 'const x = `await ${name} on Date`;'],
+    ['src/core/sim/a.ts', 'const x = 2 ** -53;'],
+    ['src/core/sim/a.ts', 'const updateDateless = 1;'],
+    ['src/core/sim/a.ts', 'const x = Math.sqrt(2) + Math.floor(3.5);'],
     ['src/cli/a.ts', 'const x = performance.now(); await new Promise(setImmediate);'],
-    ['src/runner/a.ts', 'export async function runAll() {}'],
+    ['src/core/runner/a.ts', 'export async function runAll() {}'],
   ])('allow %s: %s', (path, text) => {
     expect(formatFindings(checkBans({ path, text }))).toBe('');
   });
 
   it('report the location and the alternative', () => {
-    const findings = checkBans({ path: 'src/sim/a.ts', text: '/*\n */\nconst x = 1;\nconst y = Math.random();' });
+    const findings = checkBans({ path: 'src/core/sim/a.ts', text: '/*\n */\nconst x = 1;\nconst y = Math.random();' });
     expect(formatFindings(findings)).toBe(
-      'src/sim/a.ts:4: instead of Math.random, draw from a named stream (src/sim/random/random.ts), so that the seed decides',
+      'src/core/sim/a.ts:4: instead of Math.random, draw from a named stream (src/core/sim/random/random.ts), so that the seed decides',
     );
   });
 });
@@ -252,39 +252,41 @@ describe('the other rules', () => {
   it('keep `node:` imports out of browser code', () => {
     const text = "import { readFileSync } from 'node:fs';";
     for (const path of [
-      'src/sim/a.ts',
+      'src/core/sim/a.ts',
       'src/report/json.ts',
-      'src/runner/run.ts',
+      'src/core/runner/run.ts',
       'src/index.ts',
-      'src/scenario/a.ts',
+      'src/core/scenario/a.ts',
     ]) {
       expect(lines(checkNodeImports, path, text)).toEqual([1]);
     }
-    for (const path of ['src/cli/a.ts', 'src/platform/pool/pool.ts']) {
+    for (const path of ['src/cli/a.ts', 'src/operations/workers/pool/pool.ts']) {
       expect(lines(checkNodeImports, path, text)).toEqual([]);
     }
   });
 
   it('find only top-level variables', () => {
-    expect(lines(checkModuleState, 'src/sim/a.ts', 'const a = 1;\nlet b = 2;\nexport let c = 3;\nvar d;')).toEqual([
-      2, 3, 4,
-    ]);
-    expect(lines(checkModuleState, 'src/sim/a.ts', 'function f() {\n  let b = 2;\n}\n/*\nlet c = 1;\n*/')).toEqual([]);
+    expect(lines(checkModuleState, 'src/core/sim/a.ts', 'const a = 1;\nlet b = 2;\nexport let c = 3;\nvar d;')).toEqual(
+      [2, 3, 4],
+    );
+    expect(lines(checkModuleState, 'src/core/sim/a.ts', 'function f() {\n  let b = 2;\n}\n/*\nlet c = 1;\n*/')).toEqual(
+      [],
+    );
   });
 
   it('find files that are too long', () => {
-    expect(lines(checkLength, 'src/sim/a.ts', 'x\n'.repeat(801))).toEqual([801]);
-    expect(lines(checkLength, 'src/sim/a.ts', 'x\n'.repeat(800))).toEqual([]);
+    expect(lines(checkLength, 'src/core/sim/a.ts', 'x\n'.repeat(801))).toEqual([801]);
+    expect(lines(checkLength, 'src/core/sim/a.ts', 'x\n'.repeat(800))).toEqual([]);
   });
 });
 
 describe('the rule about the kinds of host', () => {
   it.each([
-    ['src/runner/a.ts', "if (protocol.goBuild === 'sockets') return;", 1],
-    ['src/metrics/a.ts', 'const { runsPrograms: isProgram } = protocol;', 1],
+    ['src/core/runner/a.ts', "if (protocol.goBuild === 'sockets') return;", 1],
+    ['src/core/metrics/a.ts', 'const { runsPrograms: isProgram } = protocol;', 1],
     ['src/report/a.ts', "if ('asyncPrograms' in protocol) return;", 1],
-    ['src/scenario/a.ts', 'if (capabilitiesOf(protocol) === NODE_CLASSES) return;', 1],
-    ['src/protocols/kit/a.ts', 'interface A { readonly runsPrograms?: boolean }', 0],
+    ['src/core/scenario/a.ts', 'if (capabilitiesOf(protocol) === NODE_CLASSES) return;', 1],
+    ['src/core/protocol/a.ts', 'interface A { readonly runsPrograms?: boolean }', 0],
     ['src/programs/plugins/a.ts', 'if (protocol.runsPrograms) return;', 0],
   ])('in %s: %s has %i findings', (path, text, count) => {
     expect(checkPluginKinds({ path, text })).toHaveLength(count);
@@ -308,7 +310,7 @@ describe('the entries of programs/', () => {
   it.each([
     ['src/cli/a.ts', "import { READY } from '../programs/servers/options.js';"],
     ['src/cli/a.ts', "import { withPlugins } from '../programs/plugins/index.js';"],
-    ['src/jobs/a.ts', "import type { Storage } from '../programs/os/fs/storage.js';"],
+    ['src/operations/workers/jobs/a.ts', "import type { Storage } from '../programs/os/fs/storage.js';"],
     ['src/platform/a.ts', "const host = await import('../programs/async/node/load.js');"],
     ['web/player/a.tsx', "export { textOf } from '../../src/programs/os/data.js';"],
     ['src/programs/os/a.ts', "import { READY } from '../index.js';"],
@@ -321,7 +323,7 @@ describe('the entries of programs/', () => {
     ['src/platform/a.ts', "import { programsOf } from '../programs/node.js';"],
     ['web/player/a.tsx', "import type { Storage } from '../../src/programs/index.js';"],
     ['src/programs/wasm/a.ts', "import { programs } from '../external/index.js';"],
-    ['src/jobs/a.ts', "import { FileWatch } from './programs/exports.js';"],
+    ['src/operations/workers/jobs/a.ts', "import { FileWatch } from './programs/exports.js';"],
   ])('allow %s: %s', (path, text) => {
     expect(lines(checkProgramEntries, path, text)).toEqual([]);
   });
@@ -329,19 +331,19 @@ describe('the entries of programs/', () => {
 
 describe('the rule about fault verbs', () => {
   it.each([
-    ['src/runner/a.ts', "if (entry.verb === 'crash') stop();"],
+    ['src/core/runner/a.ts', "if (entry.verb === 'crash') stop();"],
     ['src/report/counterexample/a.ts', "if (row.verb === 'link') return;"],
-    ['src/runner/a.ts', "const lasting = new Set(['isolate']);"],
-    ['src/scenario/a.ts', 'const verb = "disk";'],
+    ['src/core/runner/a.ts', "const lasting = new Set(['isolate']);"],
+    ['src/core/scenario/a.ts', 'const verb = "disk";'],
   ])('rejects %s: %s', (path, text) => {
     expect(lines(checkVerbs, path, text)).toEqual([1]);
   });
 
   it.each([
-    ['src/faults/verbs/a.ts', "defineFault({ verb: 'crash' });"],
+    ['src/core/faults/verbs/a.ts', "defineFault({ verb: 'crash' });"],
     ['src/protocols/consensus/raft/a.ts', "const survives = ['crash', 'isolate'];"],
     ['src/report/counterexample/a.ts', "if (row.kind === 'crash') return;"],
-    ['src/runner/a.ts', "// As 'isolate' does.\nconst text = 'a crash';"],
+    ['src/core/runner/a.ts', "// As 'isolate' does.\nconst text = 'a crash';"],
   ])('allows %s: %s', (path, text) => {
     expect(lines(checkVerbs, path, text)).toEqual([]);
   });
@@ -351,8 +353,8 @@ describe('a quoted name', () => {
   const check = checkNames(liveness);
 
   it.each([
-    ['src/runner/a.ts', "if (property === 'progress') return;"],
-    ['src/scenario/a.ts', 'const names = ["converged"];'],
+    ['src/core/runner/a.ts', "if (property === 'progress') return;"],
+    ['src/core/scenario/a.ts', 'const names = ["converged"];'],
     ['src/protocols/consensus/raft/a.ts', "liveness: ['progress'],"],
   ])('is found in %s: %s', (path, text) => {
     expect(check({ path, text })).toHaveLength(1);
@@ -366,10 +368,10 @@ describe('a quoted name', () => {
   });
 
   it.each([
-    ['src/checkers/liveness/a.ts', "name: 'progress',"],
+    ['src/core/checkers/liveness/a.ts', "name: 'progress',"],
     ['src/protocols/consensus/raft/bugs.ts', "    caughtBy: 'progress',"],
     ['src/protocols/consensus/raft/a.ts', "becomes('leader')"],
-    ['src/runner/a.ts', "// 'progress'\nconst text = 'some progress';"],
+    ['src/core/runner/a.ts', "// 'progress'\nconst text = 'some progress';"],
   ])('is allowed in %s: %s', (path, text) => {
     expect(check({ path, text })).toEqual([]);
   });

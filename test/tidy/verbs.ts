@@ -1,26 +1,26 @@
-import { faults } from '../../src/faults/registry.js';
+import { faults } from '../../src/core/faults/registry.js';
 import { isPluginCode } from './programs.js';
 import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
 
 /** The files that describe observations of nodes. */
 const observations = [
-  'src/picture/',
-  ...['src/sim/', 'src/report/counterexample/', 'src/report/argument/', 'src/report/diagnosis/'],
+  'src/report/player/',
+  ...['src/core/sim/', 'src/report/counterexample/', 'src/report/argument/', 'src/report/diagnosis/'],
   'src/report/processes/',
   ...['src/report/narration/', 'src/report/figures/', 'src/report/traces/sequence.ts'],
   ...[
-    'src/runner/recording/trace-recorder.ts',
-    'src/models/durable-writes.ts',
-    'src/scenario/sections/faults/trigger.ts',
-    'src/features/hunt/generate/one-off-faults.ts',
+    'src/core/runner/recording/trace-recorder.ts',
+    'src/core/models/durable-writes.ts',
+    'src/core/scenario/sections/faults/trigger.ts',
+    'src/tools/hunt/generate/one-off-faults.ts',
   ],
 ];
 
 /** The files that describe the next step of a schedule. */
-const schedules = ['src/features/explore/', 'src/runner/steps/'];
+const schedules = ['src/tools/explore/', 'src/core/runner/steps/'];
 
 /** The files that write corrected fault entries, which have to spell out a verb. */
-const suggestions = ['fixes', 'hints'].map((name) => `src/scenario/sections/faults/fault-${name}.ts`);
+const suggestions = ['fixes', 'hints'].map((name) => `src/core/scenario/sections/faults/fault-${name}.ts`);
 
 /** Verbs that also have other meanings, and the files that use those meanings. */
 const homonyms: Readonly<Record<string, readonly string[]>> = {
@@ -28,21 +28,21 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   crash: [
     ...observations,
     ...schedules,
-    'src/checkers/conditions/kafka-offsets.ts',
-    'src/runner/recording/value-digest.ts',
+    'src/core/checkers/conditions/kafka-offsets.ts',
+    'src/core/runner/recording/value-digest.ts',
   ],
-  restart: [...observations, 'src/features/explore/replay/replay.ts'],
+  restart: [...observations, 'src/tools/explore/replay/replay.ts'],
   pause: [...observations, ...schedules],
   // Replacing a state machine with a snapshot.
-  restore: [...observations, 'src/workloads/applied-commands.ts', 'src/features/explore/search/'],
+  restore: [...observations, 'src/core/workloads/applied-commands.ts', 'src/tools/explore/search/'],
   // A kind of search in a lab.
-  partition: ['src/features/labs/node/'],
+  partition: ['src/tools/labs/node/'],
   // A copy of a disk.
-  backup: ['src/sim/'],
+  backup: ['src/core/sim/'],
   // A message to a worker, or the outcome of a job.
-  stop: ['src/features/explore/node/', 'src/platform/'],
+  stop: ['src/tools/explore/node/', 'src/platform/'],
   // A section of a scenario.
-  disk: ['src/platform/corpus/signature.ts', 'src/scenario/', 'src/jobs/shrink/'],
+  disk: ['src/operations/store/corpus/signature.ts', 'src/core/scenario/', 'src/operations/workers/jobs/shrink/'],
   // A fault's target, and also an ordinary word.
   link: ['src/'],
   message: ['src/'],
@@ -64,7 +64,7 @@ export function checkVerbs({ path, text }: Source): readonly Finding[] {
       .map((line) => ({
         path,
         line,
-        advice: `ask for a trait of the fault (src/faults/traits.ts), not for '${verb}'`,
+        advice: `ask for a trait of the fault (src/core/faults/traits.ts), not for '${verb}'`,
       })),
   );
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { PendingMessage } from '../../src/features/explore/interactive/position.js';
+import type { PendingMessage } from '../../src/tools/explore/interactive/position.js';
 import { messageText } from '../animation.js';
 import { act } from './branch.js';
 import type { Steered } from './steered.js';

@@ -1,7 +1,7 @@
 import { signal, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Position } from '../../src/features/explore/interactive/position.js';
-import { progressAt } from '../../src/picture/tracks.js';
+import { progressAt } from '../../src/report/player/tracks.js';
+import type { Position } from '../../src/tools/explore/interactive/position.js';
 import type { Subject } from '../cluster/target.js';
 import * as state from '../player/state.js';
 import { inWords, span } from '../words.js';

@@ -1,5 +1,5 @@
 // Another planted bug changes the run, so the commands that led to an action may name messages that no longer exist.
-import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from '../../src/runner/steps/play-command.js';
+import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from '../../src/core/runner/steps/play-command.js';
 import { askToSteer } from '../player/simulator.js';
 import { actionsOf } from './request.js';
 import type { ActionPlace, Branch, SteerRequest } from './steered.js';

@@ -1,5 +1,5 @@
+import { LONGEST_PLAY_MS } from '../../src/core/runner/steps/play-command.js';
 import type { Order } from '../../src/report/page/opening.js';
-import { LONGEST_PLAY_MS } from '../../src/runner/steps/play-command.js';
 import type { ActionPlace, Branch, SteerRequest, TracePoint } from './steered.js';
 
 export function actionsOf({ request, steered }: Branch): readonly ActionPlace[] {

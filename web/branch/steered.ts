@@ -1,8 +1,8 @@
-import type { Position } from '../../src/features/explore/interactive/position.js';
-import type { SavedSteps } from '../../src/features/explore/interactive/saved-steps.js';
-import type { MessageLabel } from '../../src/protocols/kit/picture.js';
+import type { MessageLabel } from '../../src/core/protocol/picture.js';
+import type { Takeover } from '../../src/core/runner/steps/schedule.js';
 import type { Order } from '../../src/report/page/opening.js';
-import type { Takeover } from '../../src/runner/steps/schedule.js';
+import type { Position } from '../../src/tools/explore/interactive/position.js';
+import type { SavedSteps } from '../../src/tools/explore/interactive/saved-steps.js';
 import type { Animation } from '../animation.js';
 
 /** A point in a trace. Several events can share a time, so the time alone does not identify it. */

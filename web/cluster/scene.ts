@@ -1,4 +1,4 @@
-import type { ClusterPicture } from '../../src/protocols/kit/picture.js';
+import type { ClusterPicture } from '../../src/core/protocol/picture.js';
 import type { Animation, Chapter } from '../animation.js';
 import type { Theme } from '../player/pictures/theme.js';
 import type { Layout } from './layout.js';

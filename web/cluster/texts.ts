@@ -1,5 +1,5 @@
 // Words the labels of the cluster, and places them in order of importance. A label that does not fit is left out.
-import { NOT_SYNCED } from '../../src/protocols/kit/picture-labels.js';
+import { NOT_SYNCED } from '../../src/core/protocol/picture-labels.js';
 import { cut, wrap } from '../../src/report/terminal/text.js';
 import { type Actor, latestFields, valueAt } from '../animation.js';
 import { looksOf } from '../player/pictures/looks.js';

@@ -1,6 +1,6 @@
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Asked } from '../../src/features/explore/answer-question.js';
-import type { EditedServer } from '../../src/features/explore/interactive/edited-logs.js';
+import type { Asked } from '../../src/tools/explore/answer-question.js';
+import type { EditedServer } from '../../src/tools/explore/interactive/edited-logs.js';
 import type { Answer } from '../animation.js';
 import { stageKey } from '../branch/steps.js';
 import { address } from '../player/simulator.js';

@@ -1,6 +1,6 @@
-import type { CheckVerdict } from '../../src/features/check/report/histories/checked-history.js';
 import type { HistoriesPage } from '../../src/report/page/opening.js';
 import { historyTotals } from '../../src/report/reporters/histories.js';
+import type { CheckVerdict } from '../../src/tools/check/report/histories/checked-history.js';
 import { viewport } from '../player/viewport.js';
 import { Preformatted } from '../preformatted.js';
 import { byVerdict, Headline } from '../report/verdict.js';

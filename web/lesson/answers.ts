@@ -1,5 +1,5 @@
-import { leavesIn, textOf } from '../../src/features/lessons/blocks.js';
-import type { Lesson, Step } from '../../src/features/lessons/lesson.js';
+import { leavesIn, textOf } from '../../src/tools/lessons/blocks.js';
+import type { Lesson, Step } from '../../src/tools/lessons/lesson.js';
 import { keyOf, load, loadInTab, remove, save, saveInTab } from '../storage.js';
 
 /** The student's answer to each step: a chosen option, or the solution of an exercise or a puzzle. */

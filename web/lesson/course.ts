@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
-import { momentsIn } from '../../src/features/lessons/blocks.js';
-import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/features/lessons/lesson.js';
+import { momentsIn } from '../../src/tools/lessons/blocks.js';
+import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/tools/lessons/lesson.js';
 import type { Animation } from '../animation.js';
 import { beginPuzzle, forgetBranch } from '../branch/branch.js';
 import { forgetStoredSteps } from '../branch/steps.js';

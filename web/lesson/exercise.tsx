@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { type Exercise, solved } from '../../src/features/lessons/lesson.js';
+import { type Exercise, solved } from '../../src/tools/lessons/lesson.js';
 import { orderOf } from '../player/order.js';
 import { animation } from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';

@@ -1,6 +1,6 @@
 import { Fragment, type RenderableProps } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Option } from '../../src/features/lessons/lesson.js';
+import type { Option } from '../../src/tools/lessons/lesson.js';
 import { HomeLink } from '../player/home-link.js';
 import { arrive } from '../player/playback.js';
 import { hasSite } from '../player/state.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
+import { abstractOf, type Lesson } from '../../src/tools/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
 import { HomeLink } from '../player/home-link.js';
 import { hasSite, progress } from '../player/state.js';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Block, Part } from '../../src/features/lessons/blocks.js';
+import type { Block, Part } from '../../src/tools/lessons/blocks.js';
 import * as state from '../player/state.js';
 import { Preformatted } from '../preformatted.js';
 import { lesson, timeOf } from './course.js';

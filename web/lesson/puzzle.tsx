@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { Puzzle } from '../../src/features/lessons/lesson.js';
 import { plural } from '../../src/report/terminal/text.js';
+import type { Puzzle } from '../../src/tools/lessons/lesson.js';
 import { restartPuzzle } from '../branch/branch.js';
 import { SteeringPanel } from '../branch/panel.js';
 import { SaveSchedule } from '../branch/save.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { describeCommand } from '../../src/protocols/kit/picture-labels.js';
+import { describeCommand } from '../../src/core/protocol/picture-labels.js';
 import { countUpTo, valueAt } from '../animation.js';
 import { Cluster } from '../cluster/cluster.js';
 import { Caption } from '../player/caption.js';

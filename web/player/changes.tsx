@@ -1,8 +1,8 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { UsageError } from '../../src/options/usage-error.js';
-import { parseOverride } from '../../src/platform/load/parse-override.js';
+import { UsageError } from '../../src/core/options/usage-error.js';
+import type { Override } from '../../src/core/scenario/load.js';
+import { parseOverride } from '../../src/operations/load/parse-override.js';
 import type { Order } from '../../src/report/page/opening.js';
-import type { Override } from '../../src/scenario/load.js';
 import { run } from './simulator.js';
 import * as state from './state.js';
 

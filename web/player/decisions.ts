@@ -1,4 +1,4 @@
-import { instant } from '../../src/text/quantities.js';
+import { instant } from '../../src/core/base/text/quantities.js';
 import { type Animation, type Chapter, countUpTo } from '../animation.js';
 import type { Moment } from './state.js';
 

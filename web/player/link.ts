@@ -1,6 +1,6 @@
-import { parseOverride } from '../../src/platform/load/parse-override.js';
+import { DURATION, parseQuantity } from '../../src/core/scenario/fields/quantity.js';
+import { parseOverride } from '../../src/operations/load/parse-override.js';
 import { isEditable, type Order } from '../../src/report/page/opening.js';
-import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import { actionsOf } from '../branch/request.js';
 import type { ActionPlace, Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';

@@ -1,6 +1,6 @@
 import { render } from 'preact';
-import type { Lesson } from '../../src/features/lessons/lesson.js';
 import type { Opening, RunOpening } from '../../src/report/page/opening.js';
+import type { Lesson } from '../../src/tools/lessons/lesson.js';
 import { forgetBranch } from '../branch/branch.js';
 import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
 import { change as editLogs } from '../editor/draft.js';

@@ -1,4 +1,4 @@
-import { asMilliseconds } from '../../src/text/written-durations.js';
+import { asMilliseconds } from '../../src/core/base/text/written-durations.js';
 import { withOverride } from './changes.js';
 import { stepNear } from './pictures/lanes.js';
 import { faultNear, timeAt } from './pictures/overview.js';

@@ -1,5 +1,5 @@
 import { useComputed } from '@preact/signals';
-import { instant } from '../../src/text/quantities.js';
+import { instant } from '../../src/core/base/text/quantities.js';
 import type { Animation } from '../animation.js';
 import * as state from './state.js';
 

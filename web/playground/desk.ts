@@ -1,9 +1,9 @@
 // The state of the playground: the editor's text, and the planted bug and changes that the player applies to it. The
 // run, the sweep and the address all derive from these.
 import { computed, signal } from '@preact/signals';
+import { type ScenarioText, textsOf } from '../../src/core/scenario/text/scenario-text.js';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
-import { type ScenarioText, textsOf } from '../../src/scenario/text/scenario-text.js';
 import { forgetAnswer, makeRoomForRun } from '../editor/draft.js';
 import { EDITED_FILE, orderOf } from '../player/order.js';
 import { open } from '../player/simulator.js';

@@ -1,5 +1,5 @@
+import { duration, plural } from '../../src/core/base/text/quantities.js';
 import type { Distribution } from '../../src/report/page/distribution.js';
-import { duration, plural } from '../../src/text/quantities.js';
 import { Glyph } from './verdict.js';
 
 /** Heights in pixels. Horizontal positions are percentages, so the text keeps its size at any width. */

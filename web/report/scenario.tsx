@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import { plural, withCommas } from '../../src/core/base/text/quantities.js';
 import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
-import { plural, withCommas } from '../../src/text/quantities.js';
 import { reportedRun } from '../player/linked-run.js';
 import { Preformatted } from '../preformatted.js';
 import { CheckItems, Checks } from './checks.js';

@@ -1,9 +1,9 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { asSeconds } from '../../src/core/base/text/written-durations.js';
 import type { Sighting } from '../../src/report/page/extremes.js';
 import { passagesOf } from '../../src/report/page/named-seeds.js';
 import type { SweepPage } from '../../src/report/page/sweep-page.js';
-import { asSeconds } from '../../src/text/written-durations.js';
 import { reportedRun } from '../player/linked-run.js';
 import { leaveReport } from './place.js';
 

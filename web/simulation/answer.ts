@@ -1,9 +1,9 @@
-import { type Answer, type Asked, answerQuestion } from '../../src/features/explore/answer-question.js';
-import { type EditedServer, scenarioWithLogs } from '../../src/features/explore/interactive/edited-logs.js';
+import { withoutPause } from '../../src/core/runner/turns.js';
+import { type LoadInput, loadScenarios } from '../../src/core/scenario/load.js';
+import { documentOf } from '../../src/core/scenario/text/document.js';
 import type { Order } from '../../src/report/page/opening.js';
-import { withoutPause } from '../../src/runner/turns.js';
-import { type LoadInput, loadScenarios } from '../../src/scenario/load.js';
-import { documentOf } from '../../src/scenario/text/document.js';
+import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.js';
+import { type EditedServer, scenarioWithLogs } from '../../src/tools/explore/interactive/edited-logs.js';
 
 export interface LogsQuestion {
   /** The run whose logs were edited. */

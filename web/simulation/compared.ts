@@ -1,6 +1,6 @@
-import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
+import type { PicturedMessage } from '../../src/core/protocol/picture.js';
+import type { TraceRow } from '../../src/core/runner/result.js';
 import { startsHandler } from '../../src/report/counterexample/trace-context.js';
-import type { TraceRow } from '../../src/runner/result.js';
 import type { ComparedEntry } from '../animation.js';
 
 /** The rows in which a vote of the same election is sought. */

@@ -1,5 +1,5 @@
 import * as splitbrain from '../../src/api/index.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
 import type { CarriedModules } from '../../src/report/page/opening.js';
 
 const addressOf = (code: string) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));

@@ -1,6 +1,6 @@
+import type { RunViolation, TraceRow } from '../../src/core/runner/result.js';
 import { operationInWords } from '../../src/report/counterexample/narrate.js';
 import { valueInWords } from '../../src/report/counterexample/states.js';
-import type { RunViolation, TraceRow } from '../../src/runner/result.js';
 import type { Operation } from '../animation.js';
 
 const outcomes = { ok: 'done', fail: 'refused', info: 'lost' } as const;

@@ -1,8 +1,8 @@
-import { faultNamed } from '../../src/faults/traits.js';
+import { faultNamed } from '../../src/core/faults/traits.js';
+import type { TraceRow } from '../../src/core/runner/result.js';
 import { startsStep } from '../../src/report/diagnosis/step.js';
 import { byName } from '../../src/report/faults-in-words.js';
 import type { RecordedRun } from '../../src/report/page/recorded-run.js';
-import type { TraceRow } from '../../src/runner/result.js';
 import type { FaultBand } from '../animation.js';
 import type { Recorded } from './record.js';
 import { linksOf, readingOf } from './trace-reading.js';

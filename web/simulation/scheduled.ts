@@ -1,10 +1,10 @@
-import { scheduledScenario } from '../../src/features/explore/explored-scenario.js';
-import { SchedulePlayer } from '../../src/features/explore/replay/play.js';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
+import type { Scenario } from '../../src/core/scenario/scenario.js';
 import type { ScheduleFile } from '../../src/report/page/opening.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { replayFileCommand } from '../../src/report/reproduce.js';
-import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
+import { scheduledScenario } from '../../src/tools/explore/explored-scenario.js';
+import { SchedulePlayer } from '../../src/tools/explore/replay/play.js';
 import { type Recorded, Recorder } from './record.js';
 
 /** Executes a saved schedule, and records it for the player. */

@@ -1,8 +1,7 @@
-import { type Mark, markOf } from '../../src/features/lessons/examine.js';
-import { sweep } from '../../src/features/lessons/sweep.js';
-import { InvalidScenario } from '../../src/features/lessons/witness.js';
-import { UsageError } from '../../src/options/usage-error.js';
-import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { UsageError } from '../../src/core/options/usage-error.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
+import type { ScenarioResult, Verdict } from '../../src/core/runner/result.js';
+import { commandVerdict } from '../../src/core/verdicts/verdicts.js';
 import { labelOf } from '../../src/report/label.js';
 import { statisticFigure } from '../../src/report/metric-figures.js';
 import { drillsPages } from '../../src/report/page/drills-page.js';
@@ -19,8 +18,9 @@ import { familiesOf, firstFailureLines } from '../../src/report/terminal/grid.js
 import { warningLines } from '../../src/report/terminal/remarks.js';
 import { totalsWithUnmatched } from '../../src/report/terminal/summary.js';
 import { badge, seedsOf } from '../../src/report/terminal/verdict.js';
-import type { ScenarioResult, Verdict } from '../../src/runner/result.js';
-import { commandVerdict } from '../../src/verdicts/verdicts.js';
+import { type Mark, markOf } from '../../src/tools/lessons/examine.js';
+import { sweep } from '../../src/tools/lessons/sweep.js';
+import { InvalidScenario } from '../../src/tools/lessons/witness.js';
 
 /** Asks for all seeds and variants of a scenario. The fields correspond to the arguments of `run`. */
 export type SweepRequest = Pick<Order, 'file' | 'text' | 'files' | 'bug' | 'overrides' | 'protocol'>;

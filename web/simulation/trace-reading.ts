@@ -1,11 +1,11 @@
-import { faultNamed } from '../../src/faults/traits.js';
+import { faultNamed } from '../../src/core/faults/traits.js';
+import type { RunViolation, TraceRow } from '../../src/core/runner/result.js';
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
 import { stallStartOf } from '../../src/report/diagnosis/stall-start.js';
 import type { ShownPeriod } from '../../src/report/measured-periods.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
-import type { RunViolation, TraceRow } from '../../src/runner/result.js';
 import { type FaultBand, isOfNode, type Link } from '../animation.js';
 import { columnsOf } from './columns.js';
 import { comparedEntries, deliveryBehind } from './compared.js';

@@ -1,6 +1,6 @@
-import { Recording } from '../../src/picture/recording.js';
+import type { TraceRow } from '../../src/core/runner/result.js';
+import { Recording } from '../../src/report/player/recording.js';
 import { fileRecordOf, undoneIn } from '../../src/report/processes/file-records.js';
-import type { TraceRow } from '../../src/runner/result.js';
 import type { Actor } from '../animation.js';
 
 /** An unsynced write, and how to reverse it. */

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { print } from '../../cli-kit/terminal.js';
-import { UsageError } from '../../options/usage-error.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { print } from '../output/terminal.js';
 
 /**
  * The completion script for each shell. The scripts request candidates from splitbrain, so they never become outdated.
@@ -95,9 +95,9 @@ async function namesOf(kind: string | null): Promise<readonly string[]> {
 
 async function valuesOf(option: string, flags: string, command: string): Promise<readonly string[]> {
   if (command === 'maelstrom' && option === 'workload')
-    return Object.keys((await import('../../workloads/maelstrom/generators.js')).generators);
+    return Object.keys((await import('../../core/workloads/maelstrom/generators.js')).generators);
   if (command === 'grade' && option === 'reporter')
-    return Object.keys((await import('../../features/labs/report/formats.js')).gradeFormats);
+    return Object.keys((await import('../../tools/labs/report/formats.js')).gradeFormats);
   if (['bug', 'reporter', 'protocol', 'workload'].includes(option)) return namesOf(`${option}s`);
   if (option === 'trend') return namesOf('metrics');
   return /file|directory|report/i.test(flags) ? [FILES] : [];
@@ -111,7 +111,7 @@ async function argumentsOf(command: string, word: string): Promise<readonly stri
   // user's own files.
   if (!['run', 'replay', 'view', 'shrink', 'explore', 'validate', 'hunt'].includes(command) || word.length < 2)
     return [FILES];
-  const { bundledNames, bundledPaths } = await import('../../environment/bundled-paths.js');
+  const { bundledNames, bundledPaths } = await import('../../io/bundled-paths.js');
   const paths = word.startsWith('scenarios/') && !existsSync('scenarios') ? bundledPaths() : [];
   return [FILES, ...(command === 'hunt' ? await namesOf('protocols') : []), ...bundledNames().keys(), ...paths];
 }

@@ -1,22 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { createPainter } from '../../cli-kit/painter.js';
-import { columnsOf, print } from '../../cli-kit/terminal.js';
-import { isLatency, LATENCY } from '../../metrics/availability/operation-latency.js';
-import { expressedElsewhere, isInexact, synonymOf } from '../../options/synonyms.js';
-import { UsageError } from '../../options/usage-error.js';
-import { loadProtocol } from '../../platform/load/load-protocol.js';
+import { invocation } from '../../core/base/text/commands.js';
+import { editDistance, isMisspelling } from '../../core/base/text/nearest.js';
+import { isLatency, LATENCY } from '../../core/metrics/availability/operation-latency.js';
+import { expressedElsewhere, isInexact, synonymOf } from '../../core/options/synonyms.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { isProtocolFile } from '../../core/scenario/registry.js';
+import { mixes } from '../../core/scenario/sections/faults/mixes.js';
+import { STATISTIC_PATTERN } from '../../core/scenario/sections/metric-bounds.js';
+import { nameMeant } from '../../core/scenario/sections/metric-words.js';
+import { loadProtocol } from '../../operations/load/load-protocol.js';
 import { SYSTEM_FILE, systemCallReference } from '../../programs/node.js';
 import { raft } from '../../protocols/consensus/raft/index.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
-import { isProtocolFile } from '../../scenario/registry.js';
-import { mixes } from '../../scenario/sections/faults/mixes.js';
-import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';
-import { nameMeant } from '../../scenario/sections/metric-words.js';
-import { invocation } from '../../text/commands.js';
-import { editDistance, isMisspelling } from '../../text/nearest.js';
 import {
   catalogue,
   describeSystem,
@@ -27,8 +24,11 @@ import {
   optionEntries,
   protocolsWith,
 } from '../catalogue.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
 import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.js';
 import { glossaryTerms } from '../glossary.js';
+import { createPainter } from '../output/painter.js';
+import { columnsOf, print } from '../output/terminal.js';
 import { entriesInText, reportEntries, symbolEntries } from '../report-words.js';
 
 interface ExplainOptions {

@@ -1,15 +1,15 @@
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { createPainter } from '../../cli-kit/painter.js';
-import { columnsOf, print } from '../../cli-kit/terminal.js';
-import { UsageError } from '../../options/usage-error.js';
-import { bundledScenarios } from '../../platform/load/bundled-scenarios.js';
-import { loadProtocol } from '../../platform/load/load-protocol.js';
+import { invocation } from '../../core/base/text/commands.js';
+import { jsonText } from '../../core/base/text/display.js';
+import { nearest } from '../../core/base/text/nearest.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { bundledScenarios } from '../../operations/load/bundled-scenarios.js';
+import { loadProtocol } from '../../operations/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph, widest } from '../../report/terminal/text.js';
-import { invocation } from '../../text/commands.js';
-import { jsonText } from '../../text/display.js';
-import { nearest } from '../../text/nearest.js';
 import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { createPainter } from '../output/painter.js';
+import { columnsOf, print } from '../output/terminal.js';
 
 interface ListOptions {
   readonly json?: true;

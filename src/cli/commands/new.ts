@@ -1,13 +1,12 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { checkWritable } from '../../cli-kit/outputs.js';
-import { printFile, warn } from '../../cli-kit/terminal.js';
-import { programInSubdirectory } from '../../environment/invocation.js';
-import { packageRoot } from '../../environment/package-root.js';
-import { writeNewFile } from '../../environment/sink.js';
-import { UsageError } from '../../options/usage-error.js';
-import { loadProtocol } from '../../platform/load/load-protocol.js';
+import { hasWindowsShell, invocation } from '../../core/base/text/commands.js';
+import { nearest } from '../../core/base/text/nearest.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { programInSubdirectory } from '../../io/invocation.js';
+import { packageRoot } from '../../io/package-root.js';
+import { writeNewFile } from '../../io/sink.js';
+import { loadProtocol } from '../../operations/load/load-protocol.js';
 import { type SystemDefinition, unstartedPrograms, withOwnPlugin } from '../../programs/index.js';
 import {
   bundledFolder,
@@ -17,10 +16,11 @@ import {
   readSystemFolder,
 } from '../../programs/node.js';
 import { quoted } from '../../report/index.js';
-import { hasWindowsShell, invocation } from '../../text/commands.js';
-import { nearest } from '../../text/nearest.js';
 import { editorSchema } from '../editor-schema.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
 import { type Language, languages } from '../languages.js';
+import { checkWritable } from '../output/outputs.js';
+import { printFile, warn } from '../output/terminal.js';
 import { starterForSystem, starterScenario } from '../starter.js';
 
 export interface NewOptions {

@@ -1,14 +1,14 @@
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { warn } from '../../cli-kit/terminal.js';
-import { UsageError } from '../../options/usage-error.js';
-import { loadSource } from '../../platform/load/load.js';
-import { parseOverride } from '../../platform/load/parse-override.js';
+import { nearest } from '../../core/base/text/nearest.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import { workloads } from '../../core/workloads/registry.js';
+import type { WorkloadDefinition } from '../../core/workloads/workload.js';
+import { loadSource } from '../../operations/load/load.js';
+import { parseOverride } from '../../operations/load/parse-override.js';
 import { unstartedPrograms } from '../../programs/index.js';
 import { StdioNode } from '../../programs/node.js';
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { nearest } from '../../text/nearest.js';
-import { workloads } from '../../workloads/registry.js';
-import type { WorkloadDefinition } from '../../workloads/workload.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { warn } from '../output/terminal.js';
 
 interface NodeOptions {
   readonly protocol: string;

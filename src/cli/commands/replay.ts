@@ -1,11 +1,11 @@
-import { type CommandOptions, commonOptions, noteIgnored } from '../../cli-kit/common-options.js';
-import { type ExitCode, exitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
-import { elapsed, whileShown } from '../../cli-kit/progress.js';
-import { warn } from '../../cli-kit/terminal.js';
-import { recordRun } from '../../features/replay/node/index.js';
-import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
-import type { OneRun } from '../../platform/load/failing-seed.js';
+import type { OneRun } from '../../operations/load/failing-seed.js';
+import { isTraceFile, readTrace, settingOfTrace } from '../../operations/store/formats/trace-file.js';
 import { shownPeriodsOf } from '../../report/measured-periods.js';
+import { recordRun } from '../../tools/replay/node/index.js';
+import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
+import { type CommandOptions, commonOptions, noteIgnored } from '../flags/common-options.js';
+import { elapsed, whileShown } from '../output/progress.js';
+import { warn } from '../output/terminal.js';
 import { checkAgainstScenario, checkFlags, inspectionFlagOf, type ReplayFlags } from '../replay/flags.js';
 import { inspect } from '../replay/inspect.js';
 import { present } from '../replay/present.js';

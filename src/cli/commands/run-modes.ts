@@ -1,6 +1,6 @@
-import type { ExitCode } from '../../cli-kit/exit-code.js';
-import { scenariosOf, withProject } from '../../cli-kit/project.js';
-import { importWarnings } from '../../features/labs/node/submission-rules.js';
+import { importWarnings } from '../../tools/labs/node/submission-rules.js';
+import type { ExitCode } from '../exit-code.js';
+import { scenariosOf, withProject } from '../project.js';
 import type { RecordReader } from '../sweep/recording.js';
 import type { RunFlags } from '../sweep/run-flags.js';
 import { runCommand } from './run.js';

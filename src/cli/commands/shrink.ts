@@ -1,18 +1,13 @@
-import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../../cli-kit/outputs.js';
-import { elapsed, whileShown } from '../../cli-kit/progress.js';
-import { print, printFile, warn } from '../../cli-kit/terminal.js';
-import {
-  type ShrinkOptions,
-  type ShrinkResult,
-  type SmallestScenario,
-  shrink,
-} from '../../platform/operations/shrink.js';
+import { asInvoked, invocation } from '../../core/base/text/commands.js';
+import { type ShrinkOptions, type ShrinkResult, type SmallestScenario, shrink } from '../../operations/shrink.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
-import { asInvoked, invocation } from '../../text/commands.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
+import { commonOptions, type GlobalFlags } from '../flags/common-options.js';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.js';
+import { elapsed, whileShown } from '../output/progress.js';
+import { print, printFile, warn } from '../output/terminal.js';
 
 /** `splitbrain shrink`. Ctrl-C ends the search, and the smallest scenario found so far is still written. */
 export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalFlags): Promise<ExitCode> {

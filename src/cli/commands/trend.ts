@@ -1,15 +1,15 @@
 import { basename } from 'node:path';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { print } from '../../cli-kit/terminal.js';
-import { findReports } from '../../environment/files.js';
-import { defaultRegistry } from '../../jobs/default-registry.js';
-import { metricsOf } from '../../metrics/registry.js';
-import { UsageError } from '../../options/usage-error.js';
-import type { CheckedScenario } from '../../platform/formats/checked-scenario.js';
-import { readReport } from '../../platform/formats/read-report.js';
+import { nearest } from '../../core/base/text/nearest.js';
+import { metricsOf } from '../../core/metrics/registry.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { ScenarioResult, Statistics } from '../../core/runner/result.js';
+import { findReports } from '../../io/files.js';
+import { defaultRegistry } from '../../operations/default-registry.js';
+import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.js';
+import { readReport } from '../../operations/store/formats/read-report.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
-import type { ScenarioResult, Statistics } from '../../runner/result.js';
-import { nearest } from '../../text/nearest.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { print } from '../output/terminal.js';
 
 /** `splitbrain merge --trend METRIC`: compares the reports of different commits, in the order given. */
 export function trendCommand(files: readonly string[], metric: string): ExitCode {

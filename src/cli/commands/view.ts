@@ -1,24 +1,24 @@
 import { parse } from 'node:path';
-import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
-import { createPainter } from '../../cli-kit/painter.js';
-import { elapsed, whileShown } from '../../cli-kit/progress.js';
-import { print, warn } from '../../cli-kit/terminal.js';
-import { scheduledScenario } from '../../features/explore/explored-scenario.js';
-import type { Subject } from '../../jobs/subject.js';
-import { UsageError } from '../../options/usage-error.js';
-import { parseMoment } from '../../platform/duration.js';
-import { isTraceFile, refuseChangingTrace } from '../../platform/formats/trace-file.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../../platform/load/failing-seed.js';
-import { pageOrder } from '../../platform/load/page-request.js';
-import { playerPage } from '../../platform/load/player.js';
+import { printable } from '../../core/base/text/display.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { SeedRun } from '../../core/runner/run.js';
+import type { Schedule } from '../../core/runner/steps/schedule.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import { countSeeds } from '../../core/scenario/sections/seeds.js';
+import { parseMoment } from '../../operations/load/duration.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../../operations/load/failing-seed.js';
+import { pageOrder } from '../../operations/load/page-request.js';
+import { playerPage } from '../../operations/load/player.js';
+import { isTraceFile, refuseChangingTrace } from '../../operations/store/formats/trace-file.js';
+import type { Subject } from '../../operations/workers/jobs/subject.js';
 import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
-import type { SeedRun } from '../../runner/run.js';
-import type { Schedule } from '../../runner/steps/schedule.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { countSeeds } from '../../scenario/sections/seeds.js';
-import { printable } from '../../text/display.js';
+import { scheduledScenario } from '../../tools/explore/explored-scenario.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { commonOptions, type GlobalFlags } from '../flags/common-options.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.js';
+import { createPainter } from '../output/painter.js';
+import { elapsed, whileShown } from '../output/progress.js';
+import { print, warn } from '../output/terminal.js';
 
 interface ViewOptions extends SeedChoice, GlobalFlags {
   readonly output?: string;
@@ -39,13 +39,13 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   checkWritable([output]);
   const order = chosen
     ? await orderOfRun(file, chosen, options)
-    : (await import('../../platform/formats/recording.js')).orderOfTrace(file);
+    : (await import('../../operations/store/formats/recording.js')).orderOfTrace(file);
   const demonstration = chosen && (await demonstrationFor(chosen.subject.scenario, order));
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   const choice = chosen && describeChoice(chosen, options);
   if (choice !== null) (output === STANDARD_OUTPUT ? warn : print)(choice);
-  if (options.open) await (await import('../../cli-kit/open-file.js')).openFile(output);
+  if (options.open) await (await import('../output/open-file.js')).openFile(output);
   return exitCode.pass;
 }
 
@@ -74,7 +74,7 @@ function describeChoice({ subject: { scenario }, seed, artifact }: OneRun, optio
 }
 
 async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
-  const { recordChosen } = await import('../../features/replay/node/index.js');
+  const { recordChosen } = await import('../../tools/replay/node/index.js');
   const work = recordChosen(chosen, { ...(await commonOptions(options)), isForPage: true });
   const { ran, lost } = await whileShown((ms) => `recording · ${elapsed(ms)}`, work);
   if (ran === null) throw new UsageError(`Cannot record seed ${chosen.seed}: ${lost ?? 'interrupted'}.`);
@@ -83,7 +83,7 @@ async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
 
 async function demonstrationFor(scenario: Scenario, order: Order): Promise<Order | null> {
   if (scenario.bug === null || !isEditable(order) || order.protocol !== null) return null;
-  const { demonstrationOf } = await import('../../platform/load/demonstration.js');
+  const { demonstrationOf } = await import('../../operations/load/demonstration.js');
   return demonstrationOf(scenario, order.text);
 }
 

@@ -1,16 +1,16 @@
 import { resolve } from 'node:path';
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { projectFileOf, scenariosOf, withProject } from '../../cli-kit/project.js';
-import { signals } from '../../cli-kit/signals.js';
-import { warn } from '../../cli-kit/terminal.js';
-import { asTyped } from '../../environment/files.js';
-import { OutputError } from '../../environment/write-all.js';
-import { NothingSelected, UsageError } from '../../options/usage-error.js';
-import { parseChanges } from '../../platform/load/changes.js';
-import { jobsOf } from '../../platform/operations/options.js';
-import { withPool } from '../../platform/pool/pool.js';
-import { readProject } from '../../platform/project/project-file.js';
-import { watch } from '../../platform/project/watch.js';
+import { NothingSelected, UsageError } from '../../core/options/usage-error.js';
+import { asTyped } from '../../io/files.js';
+import { OutputError } from '../../io/write-all.js';
+import { parseChanges } from '../../operations/load/changes.js';
+import { readProject } from '../../operations/load/project/project-file.js';
+import { watch } from '../../operations/load/project/watch.js';
+import { jobsOf } from '../../operations/options.js';
+import { withPool } from '../../operations/workers/pool/pool.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { warn } from '../output/terminal.js';
+import { projectFileOf, scenariosOf, withProject } from '../project.js';
+import { signals } from '../signals.js';
 import type { RunFlags } from '../sweep/run-flags.js';
 
 type Run = (scenarios: readonly string[], flags: RunFlags) => Promise<ExitCode>;

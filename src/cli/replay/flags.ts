@@ -1,12 +1,12 @@
-import type { GlobalFlags } from '../../cli-kit/common-options.js';
-import { checkWritable } from '../../cli-kit/outputs.js';
-import type { ReplayOptions } from '../../features/replay/node/index.js';
-import { hasStacks } from '../../jobs/programs/inspect.js';
-import { UsageError } from '../../options/usage-error.js';
-import { isTraceFile } from '../../platform/formats/trace-file.js';
-import { traceFormat } from '../../platform/formats/trace-formats.js';
-import { loaderOf } from '../../scenario/plugin-loader.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { loaderOf } from '../../core/scenario/plugin-loader.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import { isTraceFile } from '../../operations/store/formats/trace-file.js';
+import { traceFormat } from '../../operations/store/formats/trace-formats.js';
+import { hasStacks } from '../../operations/workers/jobs/programs/inspect.js';
+import type { ReplayOptions } from '../../tools/replay/node/index.js';
+import type { GlobalFlags } from '../flags/common-options.js';
+import { checkWritable } from '../output/outputs.js';
 
 export interface ReplayFlags extends ReplayOptions, GlobalFlags {
   readonly from?: string;

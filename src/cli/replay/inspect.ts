@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import type { CommandOptions } from '../../cli-kit/common-options.js';
-import { print } from '../../cli-kit/terminal.js';
-import { inspectChosen } from '../../features/replay/node/index.js';
-import { UsageError } from '../../options/usage-error.js';
+import { UsageError } from '../../core/options/usage-error.js';
 import { formatCores, formatExport, formatStacks } from '../../report/processes/inspection.js';
 import type { Inspection } from '../../report/results/inspection.js';
+import { inspectChosen } from '../../tools/replay/node/index.js';
+import type { CommandOptions } from '../flags/common-options.js';
+import { print } from '../output/terminal.js';
 import type { ReplayFlags } from './flags.js';
 import type { Replayed } from './replayed.js';
 import type { Focus } from './shown-part.js';

@@ -1,7 +1,5 @@
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
-import { createPainter } from '../../cli-kit/painter.js';
-import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
-import { traceFormat } from '../../platform/formats/trace-formats.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import { traceFormat } from '../../operations/store/formats/trace-formats.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
 import { type Figure, figuresOf } from '../../report/figures/figures.js';
@@ -11,7 +9,9 @@ import type { ShownPeriod } from '../../report/measured-periods.js';
 import { formatSummary } from '../../report/narration/summary.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
-import type { TraceRow } from '../../runner/result.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.js';
+import { createPainter } from '../output/painter.js';
+import { columnsOf, print, warn } from '../output/terminal.js';
 import type { ReplayFlags } from './flags.js';
 
 /** A trace, and what to show of it. */

@@ -1,9 +1,9 @@
-import type { OneRun } from '../../platform/load/failing-seed.js';
+import type { RunResult, RunViolation, TraceRow } from '../../core/runner/result.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import type { OneRun } from '../../operations/load/failing-seed.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import type { Diagnosis } from '../../report/diagnosis/index.js';
 import { diagnose } from '../../report/index.js';
-import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
 
 const FAULTS_SHOWN_AT_MOST = 4;
 

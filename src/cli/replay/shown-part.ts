@@ -1,9 +1,9 @@
-import { warn } from '../../cli-kit/terminal.js';
-import { UsageError } from '../../options/usage-error.js';
-import { parseDuration, parseMoment } from '../../platform/duration.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { RunViolation } from '../../core/runner/result.js';
+import { parseDuration, parseMoment } from '../../operations/load/duration.js';
 import { stallStartOf } from '../../report/diagnosis/stall-start.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
-import type { RunViolation } from '../../runner/result.js';
+import { warn } from '../output/terminal.js';
 import type { ReplayFlags } from './flags.js';
 import type { Explained, Replayed } from './replayed.js';
 

@@ -1,16 +1,16 @@
-import type { CommandOptions } from '../../cli-kit/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
-import { STANDARD_OUTPUT } from '../../cli-kit/outputs.js';
-import { columnsOf, print } from '../../cli-kit/terminal.js';
-import { playedReport } from '../../features/explore/report.js';
-import { inspectChosen, inspectChosenWindows } from '../../features/replay/node/index.js';
-import { hasStacks } from '../../jobs/programs/inspect.js';
-import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import { resultOfSeed } from '../../core/runner/sweep/sweep.js';
+import { compareWithArtifact } from '../../operations/store/formats/artifact-match.js';
+import { hasStacks } from '../../operations/workers/jobs/programs/inspect.js';
 import { defaultReport } from '../../report/index.js';
 import { outcomeOfSchedule } from '../../report/page/outcome.js';
 import { fileWindowsIn } from '../../report/processes/find-windows.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { resultOfSeed } from '../../runner/sweep/sweep.js';
+import { playedReport } from '../../tools/explore/report.js';
+import { inspectChosen, inspectChosenWindows } from '../../tools/replay/node/index.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
+import type { CommandOptions } from '../flags/common-options.js';
+import { STANDARD_OUTPUT } from '../output/outputs.js';
+import { columnsOf, print } from '../output/terminal.js';
 import type { ReplayFlags } from './flags.js';
 import { diagnosisOf, type Explained, type Replayed } from './replayed.js';
 

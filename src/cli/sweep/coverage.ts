@@ -1,13 +1,13 @@
-import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { attempt, STANDARD_OUTPUT, writeVerbatim } from '../../cli-kit/outputs.js';
-import { parseReporters } from '../../cli-kit/reporters.js';
-import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
-import { makeDirectory } from '../../environment/sink.js';
-import { byFile } from '../../platform/coverage/counts.js';
-import { coverageLines, lcovRecord } from '../../platform/coverage/formats.js';
-import { jobsOf } from '../../platform/operations/options.js';
-import { WorkerPool, withPool } from '../../platform/pool/pool.js';
-import { shardOf } from '../../platform/sweeps/shard.js';
+import { makeDirectory } from '../../io/sink.js';
+import { jobsOf } from '../../operations/options.js';
+import { byFile } from '../../operations/sweeps/coverage/counts.js';
+import { coverageLines, lcovRecord } from '../../operations/sweeps/coverage/formats.js';
+import { shardOf } from '../../operations/sweeps/shard.js';
+import { WorkerPool, withPool } from '../../operations/workers/pool/pool.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { attempt, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.js';
+import { parseReporters } from '../output/reporters.js';
+import { columnsOf, print, warn } from '../output/terminal.js';
 import type { RunFlags } from './run-flags.js';
 
 const DIRECTORY = 'splitbrain-coverage';

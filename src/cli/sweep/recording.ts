@@ -1,11 +1,11 @@
-import { attempt, writeOutput } from '../../cli-kit/outputs.js';
-import { warn } from '../../cli-kit/terminal.js';
-import { withPlainIntegers } from '../../models/exact-json.js';
-import { UsageError } from '../../options/usage-error.js';
-import { historyLines } from '../../platform/formats/json-lines.js';
-import type { SweepOutcome } from '../../platform/sweeps/run-scenarios.js';
+import { withPlainIntegers } from '../../core/models/exact-json.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { RunRecord } from '../../core/runner/result.js';
+import { historyLines } from '../../operations/store/formats/json-lines.js';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
 import type { TraceFormat } from '../../report/traces/trace-format.js';
-import type { RunRecord } from '../../runner/result.js';
+import { attempt, writeOutput } from '../output/outputs.js';
+import { warn } from '../output/terminal.js';
 
 /** The flags that write the record of one seed to files. */
 export interface RecordingFlags {
@@ -61,5 +61,5 @@ export async function deliverRecord(
 }
 
 async function traceFormatOf({ traceFormat: name, trace = '' }: RecordingFlags): Promise<TraceFormat> {
-  return (await import('../../platform/formats/trace-formats.js')).traceFormat(name, trace);
+  return (await import('../../operations/store/formats/trace-formats.js')).traceFormat(name, trace);
 }

@@ -1,11 +1,11 @@
-import type { GlobalFlags } from '../../cli-kit/common-options.js';
-import { STANDARD_OUTPUT } from '../../cli-kit/outputs.js';
-import { parseReporters, type ReporterChoice } from '../../cli-kit/reporters.js';
-import { checkDeferral, resolveShard, type ShardFlags } from '../../cli-kit/shard-flags.js';
-import type { BaselineFlags } from '../../features/compare/cli/baseline.js';
-import { UsageError } from '../../options/usage-error.js';
-import type { OutputOptions } from '../../platform/formats/artifact.js';
-import type { SweepOptions } from '../../platform/operations/sweep.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { OutputOptions } from '../../operations/store/formats/artifact.js';
+import type { SweepOptions } from '../../operations/sweep.js';
+import type { BaselineFlags } from '../commands/compare/baseline.js';
+import type { GlobalFlags } from '../flags/common-options.js';
+import { checkDeferral, resolveShard, type ShardFlags } from '../flags/shard-flags.js';
+import { STANDARD_OUTPUT } from '../output/outputs.js';
+import { parseReporters, type ReporterChoice } from '../output/reporters.js';
 import { checkHuntSeeds } from './hunt-flags.js';
 import { checkTraceFormat, type RecordingFlags } from './recording.js';
 

@@ -1,10 +1,10 @@
-import { finalLine, progressLine, whileShown } from '../../cli-kit/progress.js';
-import { canRedraw, warn } from '../../cli-kit/terminal.js';
-import type { RunProgress } from '../../platform/operations/sweep.js';
-import type { SweepOutcome } from '../../platform/sweeps/run-scenarios.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import type { RunProgress } from '../../operations/sweep.js';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
 import { labelOf } from '../../report/label.js';
 import { seedsOf } from '../../report/terminal/verdict.js';
-import type { ScenarioResult } from '../../runner/result.js';
+import { finalLine, progressLine, whileShown } from '../output/progress.js';
+import { canRedraw, warn } from '../output/terminal.js';
 
 /** Shows on standard error how far a sweep has got, and counts the seeds of the searches that precede it. */
 export class SweepProgress {

@@ -1,7 +1,7 @@
-import type { LostSeeds, Shortfall } from '../../jobs/seeds/collector.js';
-import { seedsInWords } from '../../jobs/seeds/seeds.js';
-import type { StopReason } from '../../platform/pool/stop.js';
-import type { SweepOutcome } from '../../platform/sweeps/run-scenarios.js';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
+import type { LostSeeds, Shortfall } from '../../operations/workers/jobs/seeds/collector.js';
+import { seedsInWords } from '../../operations/workers/jobs/seeds/seeds.js';
+import type { StopReason } from '../../operations/workers/pool/stop.js';
 import { labelOf } from '../../report/label.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { collect, examples, options } from '../../cli-kit/help.js';
-import { UsageError } from '../../options/usage-error.js';
-import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../platform/maelstrom/flags.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../tools/maelstrom/flags.js';
+import type { Answer } from '../exit-code.js';
+import { collect, examples, options } from '../flags/help.js';
 
 export function addMaelstrom(program: Command, answer: Answer): void {
   const maelstrom = program.command('maelstrom').description("Test a program with Maelstrom's command line.");

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { addScenarioOptions, collect, examples } from '../../cli-kit/help.js';
+import type { Answer } from '../exit-code.js';
+import { addScenarioOptions, collect, examples } from '../flags/help.js';
 
 export function addReplay(program: Command, answer: Answer): void {
   const command = program

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { collect, examples } from '../../cli-kit/help.js';
+import type { Answer } from '../exit-code.js';
+import { collect, examples } from '../flags/help.js';
 
 export function addNew(program: Command, answer: Answer): void {
   program

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { examples } from '../../cli-kit/help.js';
+import type { Answer } from '../exit-code.js';
+import { examples } from '../flags/help.js';
 
 export function addList(program: Command, answer: Answer): void {
   program
@@ -74,7 +74,7 @@ export function addLearn(program: Command, answer: Answer): void {
       ),
     )
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { learnCommand } = await import('../../features/lessons/cli/command.js');
+      const { learnCommand } = await import('../commands/lessons/command.js');
       answer(await learnCommand(lessons, self.optsWithGlobals()));
     });
   command
@@ -84,7 +84,7 @@ export function addLearn(program: Command, answer: Answer): void {
     )
     .argument('[lessons...]', 'lesson names or Markdown files (default: all bundled lessons)')
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { checkCommand } = await import('../../features/lessons/cli/command.js');
+      const { checkCommand } = await import('../commands/lessons/command.js');
       answer(await checkCommand(lessons, self.optsWithGlobals()));
     });
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
+import type { Answer } from '../exit-code.js';
+import { addScenarioOptions, examples, options } from '../flags/help.js';
 
 export function addExplore(program: Command, answer: Answer): void {
   program
@@ -34,7 +34,7 @@ export function addExplore(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { exploreCommand } = await import('../../features/explore/cli/command.js');
+      const { exploreCommand } = await import('../commands/explore/command.js');
       answer(await exploreCommand(scenario, self.optsWithGlobals()));
     });
 }
@@ -82,7 +82,7 @@ export function addHunt(program: Command, answer: Answer): void {
       ),
     )
     .action(async (targets: readonly string[], _options, self: Command) => {
-      const { huntCommand } = await import('../../features/hunt/cli/command.js');
+      const { huntCommand } = await import('../commands/hunt/command.js');
       const flags = self.optsWithGlobals();
       if (!flags.coverage) return answer(await huntCommand(targets, flags));
       const { withCoverage } = await import('../sweep/coverage.js');

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
-import type { Answer } from '../../cli-kit/exit-code.js';
-import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
+import type { Answer } from '../exit-code.js';
+import { addScenarioOptions, examples, options } from '../flags/help.js';
 
 export function addRun(program: Command, answer: Answer): void {
   const command = program

@@ -1,9 +1,9 @@
-import { isRecord } from '../../protocols/kit/check-rules.js';
-import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
-import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
-import { defineProtocol } from '../../protocols/kit/define.js';
-import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
-import { FILES } from '../../sim/disk/file-record.js';
+import { isRecord } from '../../core/protocol/check-rules.js';
+import { ProtocolSourceError } from '../../core/protocol/check-source.js';
+import { crashRecovery } from '../../core/protocol/crash-recovery.js';
+import { defineProtocol } from '../../core/protocol/define.js';
+import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../core/protocol/definition.js';
+import { FILES } from '../../core/sim/disk/file-record.js';
 import { checksOfReports } from '../shared/observations/library-programs.js';
 import { AsyncHost } from './async-host.js';
 import type { Launch, Port, Project, TimerName } from './port.js';

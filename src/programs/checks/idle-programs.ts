@@ -1,6 +1,6 @@
-import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from '../../scenario/periods/idle-run.js';
-import { TIMEOUT, type Timer } from '../../sim/events/event.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from '../../core/scenario/periods/idle-run.js';
+import { TIMEOUT, type Timer } from '../../core/sim/events/event.js';
+import type { Microseconds, NodeId } from '../../core/sim/message.js';
 import { SHORTEST_TIMEOUT_US, startTimerName } from '../shared/early-start.js';
 
 /** A timer of a program's start, and the timers with the same delay that have followed it, each after the other's expiry. */

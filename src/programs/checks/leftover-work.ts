@@ -1,16 +1,16 @@
 // A program that awaits nothing may still have callbacks to run, and they may have assertions.
 
-import { TESTS } from '../../plugin/check-names.js';
-import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
-import type { Wait } from '../../runner/extra-time/goal.js';
-import type { ProgramEnd } from '../../runner/run-result.js';
-import { idleFact, type SeedFact } from '../../runner/verdict/seed-facts.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { hashText } from '../../sim/hash.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import { TESTS } from '../../core/plugin/check-names.js';
+import type { ExtraTime } from '../../core/runner/extra-time/extra-time.js';
+import type { Wait } from '../../core/runner/extra-time/goal.js';
+import type { ProgramEnd } from '../../core/runner/run-result.js';
+import { idleFact, type SeedFact } from '../../core/runner/verdict/seed-facts.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import { hashText } from '../../core/sim/hash.js';
+import type { Listener } from '../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../core/sim/message.js';
+import type { Simulation } from '../../core/sim/simulation.js';
 import {
   callbackKeyOf,
   LateCallbacks,

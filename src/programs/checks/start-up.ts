@@ -1,16 +1,16 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
-import type { ObservedRun } from '../../runner/observed-run.js';
-import type { StartUpPhase } from '../../runner/plugin.js';
-import type { SeedFact } from '../../runner/verdict/seed-facts.js';
-import type { ServerPlan } from '../../scenario/cluster-plan.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { NodePlan } from '../../sim/node-plan.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { virtualSeconds } from '../../text/quantities.js';
+import { virtualSeconds } from '../../core/base/text/quantities.js';
+import type { RunawayGuard } from '../../core/runner/checks/runaway-guard.js';
+import type { ObservedRun } from '../../core/runner/observed-run.js';
+import type { StartUpPhase } from '../../core/runner/plugin.js';
+import type { SeedFact } from '../../core/runner/verdict/seed-facts.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import type { Listener } from '../../core/sim/listening/listener.js';
+import type { NodeId } from '../../core/sim/message.js';
+import type { NodePlan } from '../../core/sim/node-plan.js';
+import type { Simulation } from '../../core/sim/simulation.js';
 import { awaitedBy, SETTLE } from '../scenario/roles.js';
 import { READY } from '../servers/options.js';
 import { gapIn } from './gaps.js';

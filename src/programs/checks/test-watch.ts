@@ -1,8 +1,8 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { TESTS } from '../../plugin/check-names.js';
-import { whyUnfinished } from '../../runner/checks/unfinished-test.js';
-import type { RunContext } from '../../runner/plugin.js';
-import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
+import { TESTS } from '../../core/plugin/check-names.js';
+import { whyUnfinished } from '../../core/runner/checks/unfinished-test.js';
+import type { RunContext } from '../../core/runner/plugin.js';
+import type { ProgramEnd, RunResult } from '../../core/runner/run-result.js';
 import { gapIn } from './gaps.js';
 import { LeftoverWork } from './leftover-work.js';
 import { incompleteRun, START_UP } from './start-up.js';

@@ -1,16 +1,16 @@
 // A seed passes only if its tests finished. Plugins say how far each program has got, and this file decides what follows.
 
-import type { Episode } from '../../faults/episode.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import { faultOf } from '../../faults/traits.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { FaultEpisode, ProgramEnd } from '../../runner/run-result.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observation } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import type { Program } from '../../sim/process/programs.js';
-import type { Simulation } from '../../sim/simulation.js';
+import type { Episode } from '../../core/faults/episode.js';
+import type { FaultWatcher } from '../../core/faults/injector.js';
+import { faultOf } from '../../core/faults/traits.js';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
+import type { FaultEpisode, ProgramEnd } from '../../core/runner/run-result.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import type { Listener } from '../../core/sim/listening/listener.js';
+import type { Observation } from '../../core/sim/listening/observation.js';
+import type { NodeId } from '../../core/sim/message.js';
+import type { Program } from '../../core/sim/process/programs.js';
+import type { Simulation } from '../../core/sim/simulation.js';
 import { assertions } from '../servers/events/assertions.js';
 import { GROUP_ROLE, isReported } from '../shared/observations/kinds.js';
 

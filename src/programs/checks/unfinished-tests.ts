@@ -1,16 +1,16 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
-import { TESTS } from '../../plugin/check-names.js';
-import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
-import { type Condition, continueUntil } from '../../runner/extra-time/goal.js';
-import { continuedUntil, explanationOf, waiverOf } from '../../runner/extra-time/stop-wording.js';
-import { LEAST_HORIZON_US } from '../../runner/extra-time/time-limits.js';
-import type { Answer } from '../../runner/liveness/ledger.js';
-import { promisedObligation, type Stop } from '../../runner/liveness/obligation.js';
-import type { ProgramEnd } from '../../runner/run-result.js';
-import type { Interruptible } from '../../runner/turns.js';
-import type { NodeId } from '../../sim/message.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import { TESTS } from '../../core/plugin/check-names.js';
+import type { ExtraTime } from '../../core/runner/extra-time/extra-time.js';
+import { type Condition, continueUntil } from '../../core/runner/extra-time/goal.js';
+import { continuedUntil, explanationOf, waiverOf } from '../../core/runner/extra-time/stop-wording.js';
+import { LEAST_HORIZON_US } from '../../core/runner/extra-time/time-limits.js';
+import type { Answer } from '../../core/runner/liveness/ledger.js';
+import { promisedObligation, type Stop } from '../../core/runner/liveness/obligation.js';
+import type { ProgramEnd } from '../../core/runner/run-result.js';
+import type { Interruptible } from '../../core/runner/turns.js';
+import type { NodeId } from '../../core/sim/message.js';
 import { hasFinished, placeOf } from './tests.js';
 
 /** Waits for the tests that had not finished when the run ended. */

@@ -1,11 +1,11 @@
-import { converged } from '../../checkers/liveness/converged.js';
-import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
-import type { ReportedFact } from '../../runner/checks/check-log.js';
-import type { PropertyChecker } from '../../runner/checks/property-checker.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { AtIndex } from '../../workloads/reported/applied-indexes.js';
+import { converged } from '../../core/checkers/liveness/converged.js';
+import { stateMachineSafety } from '../../core/checkers/state-machine-safety.js';
+import type { ReportedFact } from '../../core/runner/checks/check-log.js';
+import type { PropertyChecker } from '../../core/runner/checks/property-checker.js';
+import type { Listener } from '../../core/sim/listening/listener.js';
+import type { NodeId } from '../../core/sim/message.js';
+import type { World } from '../../core/sim/world.js';
+import type { AtIndex } from '../../core/workloads/reported/applied-indexes.js';
 import { isReported, SNAPSHOT } from '../shared/observations/kinds.js';
 
 /** Two indexes that one process has reported in a row. */

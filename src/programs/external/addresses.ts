@@ -1,5 +1,5 @@
-import type { NodeId } from '../../sim/message.js';
-import type { Host } from '../../sim/node.js';
+import type { NodeId } from '../../core/sim/message.js';
+import type { Host } from '../../core/sim/node.js';
 import { services } from './services/services.js';
 
 /** Translates between node IDs and the names in the `src` and `dest` fields of Maelstrom messages. */

@@ -1,8 +1,8 @@
-import { progress } from '../../checkers/liveness/progress.js';
-import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
-import { defineProtocol } from '../../protocols/kit/define.js';
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Reconfigure } from '../../sim/membership.js';
+import { progress } from '../../core/checkers/liveness/progress.js';
+import { crashRecovery } from '../../core/protocol/crash-recovery.js';
+import { defineProtocol } from '../../core/protocol/define.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { Reconfigure } from '../../core/sim/membership.js';
 import { checksOfReports } from '../shared/observations/library-programs.js';
 import { type Launch, startsNone } from './child.js';
 import { conventionOptions } from './conventions.js';

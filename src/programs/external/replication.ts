@@ -1,8 +1,8 @@
-import { canonicalText } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import type { Observation } from '../../sim/listening/observation.js';
-import type { Reconfigure } from '../../sim/membership.js';
-import type { NodeId } from '../../sim/message.js';
+import { canonicalText } from '../../core/models/json.js';
+import type { Json } from '../../core/models/model.js';
+import type { Observation } from '../../core/sim/listening/observation.js';
+import type { Reconfigure } from '../../core/sim/membership.js';
+import type { NodeId } from '../../core/sim/message.js';
 import type { Addresses } from './addresses.js';
 import type { Body } from './words.js';
 

@@ -1,6 +1,6 @@
-import type { Reply, Request, Result } from '../../models/client.js';
-import type { Model } from '../../models/model.js';
-import type { Message } from '../../sim/message.js';
+import type { Reply, Request, Result } from '../../core/models/client.js';
+import type { Model } from '../../core/models/model.js';
+import type { Message } from '../../core/sim/message.js';
 import { ProgramError } from '../shared/errors.js';
 import type { Conventions } from './conventions.js';
 import { KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './services/values.js';

@@ -1,5 +1,5 @@
-import type { Model, Operation } from '../../models/model.js';
-import type { Message } from '../../sim/message.js';
+import type { Model, Operation } from '../../core/models/model.js';
+import type { Message } from '../../core/sim/message.js';
 import type { Conventions } from './conventions.js';
 
 /** The body of a Maelstrom message. */

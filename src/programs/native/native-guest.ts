@@ -1,7 +1,7 @@
 /** Runs an unmodified Linux program, with all its threads and child processes, as the server of a node. */
 
-import type { Microseconds } from '../../sim/message.js';
-import type { CoreDump, Wait } from '../../sim/process/programs.js';
+import type { Microseconds } from '../../core/sim/message.js';
+import type { CoreDump, Wait } from '../../core/sim/process/programs.js';
 import { textOf } from '../os/data.js';
 import { LimitExceeded } from '../os/errno.js';
 import { type DirectoryImage, directoryImage } from '../os/fs/image.js';

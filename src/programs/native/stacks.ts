@@ -3,7 +3,7 @@
  * those runtimes print their own stacks. They do so in a fork of the process, whose system calls have no effect.
  */
 
-import type { Wait } from '../../sim/process/programs.js';
+import type { Wait } from '../../core/sim/process/programs.js';
 import { LimitExceeded } from '../os/errno.js';
 import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
 import * as C from './abi/constants.js';

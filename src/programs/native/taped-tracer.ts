@@ -1,7 +1,7 @@
 /** A tracer that passes every request through a tape. While the tape is played, nothing reaches the real machine. */
 
-import type { CoreDump } from '../../sim/process/programs.js';
-import type { Tape } from '../../sim/process/tape.js';
+import type { CoreDump } from '../../core/sim/process/programs.js';
+import type { Tape } from '../../core/sim/process/tape.js';
 import * as C from './abi/constants.js';
 import { SharedRanges } from './files/shared-ranges.js';
 import { viewOf } from './memory.js';

@@ -1,6 +1,6 @@
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { Host } from '../../sim/node.js';
-import type { OperatingSystem, SystemTimer } from '../../sim/process/operating-system.js';
+import type { Message, Microseconds, NodeId } from '../../core/sim/message.js';
+import type { Host } from '../../core/sim/node.js';
+import type { OperatingSystem, SystemTimer } from '../../core/sim/process/operating-system.js';
 import { Storage, type StorageOptions } from './fs/storage.js';
 import { LingeringConnections } from './net/lingering.js';
 import { isSegment, NetStack } from './net/stack.js';

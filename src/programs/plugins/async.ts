@@ -1,8 +1,8 @@
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Plugin } from '../../runner/plugin.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { serverPlans } from '../../scenario/server-plans.js';
-import type { NodePlan } from '../../sim/node-plan.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { Plugin } from '../../core/runner/plugin.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import { serverPlans } from '../../core/scenario/server-plans.js';
+import type { NodePlan } from '../../core/sim/node-plan.js';
 import { IdlePrograms } from '../checks/idle-programs.js';
 import { AsyncRun } from '../checks/program-run.js';
 import { startPlanOf } from '../checks/start-up.js';

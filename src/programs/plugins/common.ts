@@ -1,7 +1,7 @@
 // What the plugins of several kinds of program have in common.
-import type { Plugin } from '../../runner/plugin.js';
-import type { Programs } from '../../scenario/registry.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { Plugin } from '../../core/runner/plugin.js';
+import type { Programs } from '../../core/scenario/registry.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import { ProgramRun } from '../checks/program-run.js';
 import { linesForMetric } from '../shared/observations/kinds.js';
 import { supportFrom } from '../systems/support.js';

@@ -1,4 +1,4 @@
-import type { Plugin } from '../../runner/plugin.js';
+import type { Plugin } from '../../core/runner/plugin.js';
 import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.js';
 import { EXTERNAL_PROGRAMS } from '../shared/capabilities.js';
 import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';

@@ -1,7 +1,7 @@
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Plugin } from '../../runner/plugin.js';
-import { withSelectedPlugin } from '../../scenario/plugin-loader.js';
-import type { Registry } from '../../scenario/registry.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { Plugin } from '../../core/runner/plugin.js';
+import { withSelectedPlugin } from '../../core/scenario/plugin-loader.js';
+import type { Registry } from '../../core/scenario/registry.js';
 import { asyncPlugin } from './async.js';
 import { externalPlugin } from './external.js';
 import { serverPlugin } from './server.js';

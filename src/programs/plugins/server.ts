@@ -1,8 +1,8 @@
-import { withPlugin } from '../../plugin/capabilities-of.js';
-import type { Plugin } from '../../runner/plugin.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
-import { type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { withPlugin } from '../../core/plugin/capabilities-of.js';
+import type { Plugin } from '../../core/runner/plugin.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
+import { type MapTree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import { startPlanOf } from '../checks/start-up.js';
 import { CANNOT_START } from '../scenario/commands.js';
 import { namesProgram } from '../scenario/external.js';

@@ -3,7 +3,14 @@
  * directly. No text is refused: where there is a second reading, the caller prints a note.
  */
 
-import { expandable, splitWords, unquoted, type Word, withUnixLineEnds, wordOf } from '../../text/shell-words.js';
+import {
+  expandable,
+  splitWords,
+  unquoted,
+  type Word,
+  withUnixLineEnds,
+  wordOf,
+} from '../../core/base/text/shell-words.js';
 import { nestingOf } from './shell-blocks.js';
 
 export interface CommandLine {

@@ -1,11 +1,11 @@
 /** The fields that all scenarios with external programs share. */
 
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { readWords } from '../../scenario/sections/command-words.js';
-import type { Reading } from '../../scenario/sections/topology.js';
-import type { Problems } from '../../scenario/text/problem.js';
-import { asList, asMap, unknownName } from '../../scenario/text/section.js';
-import { described, type Tree, textOf } from '../../scenario/text/tree.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import { readWords } from '../../core/scenario/sections/command-words.js';
+import type { Reading } from '../../core/scenario/sections/topology.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import { asList, asMap, unknownName } from '../../core/scenario/text/section.js';
+import { described, type Tree, textOf } from '../../core/scenario/text/tree.js';
 import { EVENTS_VARIABLES } from '../servers/events/events-file.js';
 import { type Ambiguity, type CommandLine, parseCommandLine } from './command-line.js';
 

@@ -1,9 +1,9 @@
-import { boundedStorage } from '../../checkers/bounded-storage.js';
-import type { GoBuild, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading, Topology } from '../../scenario/sections/topology.js';
-import { listed, readGiven, readSection } from '../../scenario/text/section.js';
-import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { boundedStorage } from '../../core/checkers/bounded-storage.js';
+import type { GoBuild, ProtocolDefinition } from '../../core/protocol/definition.js';
+import { offering, removing } from '../../core/scenario/fixes/fix.js';
+import type { ProtocolChoice, Reading, Topology } from '../../core/scenario/sections/topology.js';
+import { listed, readGiven, readSection } from '../../core/scenario/text/section.js';
+import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import { CANNOT_START, nameOf, readCommand, readFaultModel } from './commands.js';
 import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from './fields.js';
 

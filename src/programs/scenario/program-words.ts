@@ -1,6 +1,6 @@
-import { type Override, protocolField } from '../../scenario/load.js';
-import { type ScenarioText, textsOf } from '../../scenario/text/scenario-text.js';
-import { type Tree, textOf } from '../../scenario/text/tree.js';
+import { type Override, protocolField } from '../../core/scenario/load.js';
+import { type ScenarioText, textsOf } from '../../core/scenario/text/scenario-text.js';
+import { type Tree, textOf } from '../../core/scenario/text/tree.js';
 import { FILE_NAMING_FIELDS } from './fields.js';
 import { mayRunPrograms } from './named-programs.js';
 

@@ -1,10 +1,10 @@
 /** Reads the fields that refer to the roles of programs: `after`, `run.tests` and `clients.from`. */
 
-import type { ServerPlan } from '../../scenario/cluster-plan.js';
-import type { ProtocolChoice } from '../../scenario/sections/topology.js';
-import type { Problems } from '../../scenario/text/problem.js';
-import { unknownName } from '../../scenario/text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
+import type { ProtocolChoice } from '../../core/scenario/sections/topology.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import { unknownName } from '../../core/scenario/text/section.js';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import { commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
 
 /** In `after`, this word stands for the start of the settle phase. */

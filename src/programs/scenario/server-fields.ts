@@ -1,10 +1,10 @@
 /** Reads the fields that can be given for all nodes with `speaks: sockets`, and also for one role. */
 
-import { defaultOf, readLeaf } from '../../scenario/fields/leaf.js';
-import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
-import type { Problems } from '../../scenario/text/problem.js';
-import { asList, asMap, checkKeys, unknownName } from '../../scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { defaultOf, readLeaf } from '../../core/scenario/fields/leaf.js';
+import type { ValuesOfShapes } from '../../core/scenario/fields/shape.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import { asList, asMap, checkKeys, unknownName } from '../../core/scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import type { LogPattern } from '../servers/log-patterns.js';
 import { isAsyncProgram, READY, type ServerOptions } from '../servers/options.js';
 import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../shared/observations/kinds.js';

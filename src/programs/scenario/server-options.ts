@@ -1,10 +1,10 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
 
-import type { ServerPlan } from '../../scenario/cluster-plan.js';
-import type { Reading, Topology } from '../../scenario/sections/topology.js';
-import { flattened } from '../../scenario/text/config-files.js';
-import { unknownField } from '../../scenario/text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
+import type { Reading, Topology } from '../../core/scenario/sections/topology.js';
+import { flattened } from '../../core/scenario/text/config-files.js';
+import { unknownField } from '../../core/scenario/text/section.js';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import type { Command, ServerOptions } from '../servers/options.js';
 import { SETTING_PREFIX, VARIABLE_PREFIX } from '../servers/overrides.js';
 import { NodeSettings } from '../systems/node-settings.js';

@@ -1,12 +1,12 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
 
-import { electionSafety } from '../../checkers/election-safety.js';
-import { areMet } from '../../checkers/property.js';
-import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
-import type { Problems } from '../../scenario/text/problem.js';
-import { asList, readGiven } from '../../scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { electionSafety } from '../../core/checkers/election-safety.js';
+import { areMet } from '../../core/checkers/property.js';
+import { offering, removing } from '../../core/scenario/fixes/fix.js';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import { asList, readGiven } from '../../core/scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
 import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.js';
 import { readsAssertions } from '../servers/events/events-file.js';
 import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';

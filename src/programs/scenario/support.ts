@@ -1,4 +1,4 @@
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
 import type { GoTarget, ServerOptions } from '../servers/options.js';
 import type { SystemSupport } from '../systems/support.js';
 
@@ -19,7 +19,7 @@ export interface ServerSupport {
 }
 
 // Declaring the field here keeps scenario/ independent of programs/.
-declare module '../../scenario/registry.js' {
+declare module '../../core/scenario/registry.js' {
   interface Programs {
     readonly servers?: ServerSupport;
   }

@@ -1,9 +1,9 @@
 /** Async programs in a scenario with servers: as a role of their own, or as the driver beside a server. */
 
-import { NodeDisk } from '../../sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../sim/message.js';
-import type { Host } from '../../sim/node.js';
-import type { Status } from '../../sim/world.js';
+import { NodeDisk } from '../../core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../core/sim/message.js';
+import type { Host } from '../../core/sim/node.js';
+import type { Status } from '../../core/sim/world.js';
 import { EPOCH_US, type GuestMachine } from '../os/machine.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import type { ServerOptions } from './options.js';

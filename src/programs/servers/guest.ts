@@ -1,7 +1,7 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { Host } from '../../sim/node.js';
-import type { CoreDump, Wait } from '../../sim/process/programs.js';
-import type { RandomStream } from '../../sim/random/random.js';
+import type { Microseconds } from '../../core/sim/message.js';
+import type { Host } from '../../core/sim/node.js';
+import type { CoreDump, Wait } from '../../core/sim/process/programs.js';
+import type { RandomStream } from '../../core/sim/random/random.js';
 import type { DirectoryImage } from '../os/fs/image.js';
 import type { GuestMachine } from '../os/machine.js';
 import type { Sockets } from '../os/net/sockets.js';

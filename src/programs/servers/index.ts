@@ -1,8 +1,8 @@
-import { progress } from '../../checkers/liveness/progress.js';
-import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
-import { defineProtocol } from '../../protocols/kit/define.js';
-import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { FILES } from '../../sim/disk/file-record.js';
+import { progress } from '../../core/checkers/liveness/progress.js';
+import { crashRecovery } from '../../core/protocol/crash-recovery.js';
+import { defineProtocol } from '../../core/protocol/define.js';
+import type { NodeClass, ProtocolDefinition } from '../../core/protocol/definition.js';
+import { FILES } from '../../core/sim/disk/file-record.js';
 import { reportedLiveness, reportedSafety } from '../shared/observations/properties.js';
 import { assertions } from './events/assertions.js';
 import { isAsyncProgram, type ServerOptions } from './options.js';

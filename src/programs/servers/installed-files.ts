@@ -1,5 +1,5 @@
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import type { Host } from '../../sim/node.js';
+import type { Host } from '../../core/sim/node.js';
 import { textOf } from '../os/data.js';
 import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../os/fs/image.js';
 import { addressOf, hostsFile } from '../os/net/names.js';

@@ -1,6 +1,6 @@
-import type { Fields } from '../../histories/fields.js';
-import { parseExact, stringifyExact } from '../../models/exact-json.js';
-import type { Host } from '../../sim/node.js';
+import type { Fields } from '../../core/histories/fields.js';
+import { parseExact, stringifyExact } from '../../core/models/exact-json.js';
+import type { Host } from '../../core/sim/node.js';
 import { ProgramError } from '../shared/errors.js';
 import type { Kind } from '../shared/observations/kinds.js';
 import type { ObservationReporter } from '../shared/observations/reporter.js';

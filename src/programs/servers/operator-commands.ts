@@ -1,4 +1,4 @@
-import type { OperatorCommand } from '../../sim/process/programs.js';
+import type { OperatorCommand } from '../../core/sim/process/programs.js';
 import { ProgramError } from '../shared/errors.js';
 import { LogCapture } from '../shared/log-capture.js';
 import type { GuestContext, ProcessRequest } from './guest.js';

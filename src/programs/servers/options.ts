@@ -1,6 +1,6 @@
-import type { Model } from '../../models/model.js';
-import type { Host } from '../../sim/node.js';
-import { READY } from '../../sim/process/service-manager.js';
+import type { Model } from '../../core/models/model.js';
+import type { Host } from '../../core/sim/node.js';
+import { READY } from '../../core/sim/process/service-manager.js';
 import type { Durability } from '../os/fs/durability.js';
 import { addressOf } from '../os/net/names.js';
 import { withNodeName } from '../shared/node-name.js';

@@ -3,7 +3,7 @@
  * an option of its own, such as `env.PORT`, so that several deployments add up and can be rolled back separately.
  */
 
-import type { Host } from '../../sim/node.js';
+import type { Host } from '../../core/sim/node.js';
 import { FileSystem } from '../os/fs/file-system.js';
 import { fileImage } from '../os/fs/image.js';
 import type { Directory } from '../os/fs/inodes.js';

@@ -1,10 +1,10 @@
 /** Runs `protocol.prepare` on a machine of its own, and keeps the files that it leaves for every seed. */
 
-import { NodeDisk } from '../../sim/disk/node-disk.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Host } from '../../sim/node.js';
-import { randomStream } from '../../sim/random/random.js';
-import { virtualSeconds } from '../../text/quantities.js';
+import { virtualSeconds } from '../../core/base/text/quantities.js';
+import { NodeDisk } from '../../core/sim/disk/node-disk.js';
+import type { Microseconds, NodeId } from '../../core/sim/message.js';
+import type { Host } from '../../core/sim/node.js';
+import { randomStream } from '../../core/sim/random/random.js';
 import type { DirectoryImage } from '../os/fs/image.js';
 import { imageOf } from '../os/fs/inodes.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';

@@ -1,7 +1,7 @@
-import type { Message, NodeId } from '../../sim/message.js';
-import type { OperatorCommand } from '../../sim/process/programs.js';
-import { randomStream } from '../../sim/random/random.js';
-import type { Status } from '../../sim/world.js';
+import type { Message, NodeId } from '../../core/sim/message.js';
+import type { OperatorCommand } from '../../core/sim/process/programs.js';
+import { randomStream } from '../../core/sim/random/random.js';
+import type { Status } from '../../core/sim/world.js';
 import { type DirectoryImage, WORKING_DIRECTORY } from '../os/fs/image.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
 import { ProgramError } from '../shared/errors.js';

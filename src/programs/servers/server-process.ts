@@ -1,5 +1,5 @@
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { OperatorCommand, Progress } from '../../sim/process/programs.js';
+import type { Message, Microseconds, NodeId } from '../../core/sim/message.js';
+import type { OperatorCommand, Progress } from '../../core/sim/process/programs.js';
 import { LimitExceeded } from '../os/errno.js';
 import { processIdOf } from '../os/machine.js';
 import { Sockets } from '../os/net/sockets.js';

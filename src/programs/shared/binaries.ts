@@ -1,5 +1,5 @@
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
 
 /** The hash of each WebAssembly binary, driver and installed file that a scenario runs, by its name in the scenario. */
 export type Binaries = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 // Finds the cause of a failure in the last lines that a program has written.
-import { causeOf, RUNTIME_FRAME, topFrameIn } from '../../text/causes.js';
+import { causeOf, RUNTIME_FRAME, topFrameIn } from '../../core/base/text/causes.js';
 import { goroutinesIn, pythonFrameOf } from './printed-stacks.js';
 
 /** The start of a log line, up to its time of day. */

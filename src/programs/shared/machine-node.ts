@@ -1,5 +1,5 @@
-import type { Message, NodeId } from '../../sim/message.js';
-import { Node } from '../../sim/node.js';
+import type { Message, NodeId } from '../../core/sim/message.js';
+import { Node } from '../../core/sim/node.js';
 import type { GuestMachine } from '../os/machine.js';
 import { orphansMessage } from '../os/net/segment.js';
 import { isSegment } from '../os/net/stack.js';

@@ -1,9 +1,9 @@
 /** Builds a system's configuration files from the user's files, the scenario's settings and the system's overrides. */
 
-import { defaultOf } from '../../scenario/fields/leaf.js';
-import { didYouMean, type Problems } from '../../scenario/text/problem.js';
-import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../../scenario/text/tree.js';
-import { isMisspelling, nearest } from '../../text/nearest.js';
+import { isMisspelling, nearest } from '../../core/base/text/nearest.js';
+import { defaultOf } from '../../core/scenario/fields/leaf.js';
+import { didYouMean, type Problems } from '../../core/scenario/text/problem.js';
+import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../../core/scenario/text/tree.js';
 import { type ConfigText, configText } from './config-text.js';
 import { type ConfigDefinition, type Data, type DataMap, type Guarantee, settingsOf } from './definition.js';
 import type { InstalledSystem, SystemSupport } from './support.js';

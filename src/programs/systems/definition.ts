@@ -1,8 +1,8 @@
 /** The contents of a system.yaml, which describes how to run a real product. */
-import { readLeaf } from '../../scenario/fields/leaf.js';
-import type { Problems } from '../../scenario/text/problem.js';
-import { asList, asMap, checkKeys } from '../../scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, valueAt } from '../../scenario/text/tree.js';
+import { readLeaf } from '../../core/scenario/fields/leaf.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import { asList, asMap, checkKeys } from '../../core/scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, valueAt } from '../../core/scenario/text/tree.js';
 import { NODE_FIELDS } from '../scenario/fields.js';
 import { checkRoleNames } from '../scenario/named-programs.js';
 

@@ -1,18 +1,18 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
 
-import { nothingLost } from '../../checkers/nothing-lost.js';
-import { appliesByDefault } from '../../checkers/property.js';
-import { withPlugin } from '../../plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { SystemInUse } from '../../scenario/cluster-plan.js';
-import { withDefaults } from '../../scenario/layers/merge.js';
-import type { Expanded } from '../../scenario/plugin-loader.js';
-import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
-import { readNodes } from '../../scenario/sections/nodes.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
-import { flattened } from '../../scenario/text/config-files.js';
-import { Problems } from '../../scenario/text/problem.js';
-import { listed, unknownName } from '../../scenario/text/section.js';
+import { nothingLost } from '../../core/checkers/nothing-lost.js';
+import { appliesByDefault } from '../../core/checkers/property.js';
+import { withPlugin } from '../../core/plugin/capabilities-of.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { SystemInUse } from '../../core/scenario/cluster-plan.js';
+import { withDefaults } from '../../core/scenario/layers/merge.js';
+import type { Expanded } from '../../core/scenario/plugin-loader.js';
+import { findWorkload, isProtocolFile } from '../../core/scenario/registry.js';
+import { readNodes } from '../../core/scenario/sections/nodes.js';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
+import { flattened } from '../../core/scenario/text/config-files.js';
+import { Problems } from '../../core/scenario/text/problem.js';
+import { listed, unknownName } from '../../core/scenario/text/section.js';
 import {
   described,
   entryOf,
@@ -23,7 +23,7 @@ import {
   textOf,
   valueAt,
   withEntry,
-} from '../../scenario/text/tree.js';
+} from '../../core/scenario/text/tree.js';
 import { nameOf } from '../scenario/commands.js';
 import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../scenario/fields.js';
 import { awaitedBy, optionsOfRole } from '../scenario/roles.js';

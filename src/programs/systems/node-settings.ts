@@ -1,5 +1,5 @@
-import type { Problems } from '../../scenario/text/problem.js';
-import type { MapEntry } from '../../scenario/text/tree.js';
+import type { Problems } from '../../core/scenario/text/problem.js';
+import type { MapEntry } from '../../core/scenario/text/tree.js';
 import type { Command } from '../servers/options.js';
 import type { SystemEditor } from '../servers/overrides.js';
 import { type ConfigText, configText } from './config-text.js';

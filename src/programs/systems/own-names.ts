@@ -1,4 +1,4 @@
-import type { MapEntry } from '../../scenario/text/tree.js';
+import type { MapEntry } from '../../core/scenario/text/tree.js';
 import { type SystemDefinition, settingsOf } from './definition.js';
 
 /** The fields that are as old as systems. Never add to this list, because a user's system may declare any other name. */

@@ -1,4 +1,4 @@
-import type { SystemInUse } from '../../scenario/cluster-plan.js';
+import type { SystemInUse } from '../../core/scenario/cluster-plan.js';
 import type { ConfigDefinition, Guarantee, SystemDefinition } from './definition.js';
 
 /** A system whose programs have been found on this machine. */
@@ -32,7 +32,7 @@ export interface SystemSupport {
 }
 
 // Declaring these fields here keeps scenario/ independent of programs/.
-declare module '../../scenario/cluster-plan.js' {
+declare module '../../core/scenario/cluster-plan.js' {
   interface SystemInUse {
     /** The value of `system` in the scenario. */
     readonly given: string;

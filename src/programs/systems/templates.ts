@@ -1,6 +1,6 @@
 /** Fills in the placeholders of a system.yaml. `{name}` and `{ip}` are left for each node to fill in. */
 
-import type { ServerPlan } from '../../scenario/cluster-plan.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
 import { addressOf } from '../servers/options.js';
 import type { Data, DataMap } from './definition.js';
 

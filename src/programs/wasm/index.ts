@@ -1,6 +1,6 @@
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { FILES } from '../../sim/disk/file-record.js';
-import { randomStream } from '../../sim/random/random.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import { FILES } from '../../core/sim/disk/file-record.js';
+import { randomStream } from '../../core/sim/random/random.js';
 import type { Launch } from '../external/child.js';
 import { ExternalNode } from '../external/external-node.js';
 import { programs } from '../external/index.js';

@@ -1,6 +1,6 @@
-import { rethrowIfInternal } from '../../internal-errors/assert.js';
-import type { Wait } from '../../sim/process/programs.js';
-import { millions } from '../../text/quantities.js';
+import { rethrowIfInternal } from '../../core/base/assert.js';
+import { millions } from '../../core/base/text/quantities.js';
+import type { Wait } from '../../core/sim/process/programs.js';
 import { LimitExceeded, SystemError } from '../os/errno.js';
 import { Bytes } from '../shared/bytes.js';
 import { GuestFailure, NotSimulatedError } from '../shared/errors.js';

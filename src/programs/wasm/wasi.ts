@@ -1,5 +1,5 @@
-import type { Host } from '../../sim/node.js';
-import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import type { Host } from '../../core/sim/node.js';
+import { drawIndex, type RandomStream } from '../../core/sim/random/random.js';
 import { textOf } from '../os/data.js';
 import { type Description, DescriptorTable } from '../os/descriptors.js';
 import { fail, SystemError } from '../os/errno.js';

@@ -2,9 +2,10 @@
  * Finds the applications' messages in the TCP segments of a run. It reads only the bytes, so it works for every host,
  * and it runs only while a trace is recorded, so it cannot change the run.
  */
-import type { Decoded, WireDecoder } from '../../plugin/wire-decoder.js';
-import type { Message, NodeId } from '../../sim/message.js';
-import { asText } from '../../text/bytes.js';
+
+import { asText } from '../../core/base/text/bytes.js';
+import type { Decoded, WireDecoder } from '../../core/plugin/wire-decoder.js';
+import type { Message, NodeId } from '../../core/sim/message.js';
 import { http, isHttpStart } from './http.js';
 import { isPostgresStart, postgres } from './postgres.js';
 import { REDIS_START, redis } from './redis.js';

@@ -1,6 +1,6 @@
 // HTTP/1.1 (RFC 9112).
-import { asText, oneLine, PREVIEW_BYTES } from '../../text/bytes.js';
-import { isInterim, parseRequestLine, parseStatusLine, requestLineAtStart } from '../../text/http-lines.js';
+import { asText, oneLine, PREVIEW_BYTES } from '../../core/base/text/bytes.js';
+import { isInterim, parseRequestLine, parseStatusLine, requestLineAtStart } from '../../core/base/text/http-lines.js';
 import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 import { webSocketFrames } from './websocket.js';
 

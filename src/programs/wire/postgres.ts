@@ -1,7 +1,7 @@
 // The PostgreSQL protocol, version 3.
 
-import type { Decoded } from '../../plugin/wire-decoder.js';
-import { asText, oneLine, utf8 } from '../../text/bytes.js';
+import { asText, oneLine, utf8 } from '../../core/base/text/bytes.js';
+import type { Decoded } from '../../core/plugin/wire-decoder.js';
 import { integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 
 /** The codes of the requests for TLS and GSSAPI encryption, which may precede the start-up message. */

@@ -1,7 +1,7 @@
 // The Redis serialization protocol, versions 2 and 3.
 
-import type { Decoded } from '../../plugin/wire-decoder.js';
-import { bytesInWords, oneLine } from '../../text/bytes.js';
+import { bytesInWords, oneLine } from '../../core/base/text/bytes.js';
+import type { Decoded } from '../../core/plugin/wire-decoder.js';
 import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 
 export const REDIS_START = /^\*\d+\r\n/;

@@ -1,5 +1,5 @@
-import type { Decoded } from '../../plugin/wire-decoder.js';
-import { PREVIEW_BYTES } from '../../text/bytes.js';
+import { PREVIEW_BYTES } from '../../core/base/text/bytes.js';
+import type { Decoded } from '../../core/plugin/wire-decoder.js';
 
 /** A parser that yields whenever it needs more bytes. */
 export type Parser<Result = void> = Generator<void, Result, void>;

@@ -1,5 +1,5 @@
 // WebSocket frames (RFC 6455, section 5).
-import { bytesInWords, PREVIEW_BYTES } from '../../text/bytes.js';
+import { bytesInWords, PREVIEW_BYTES } from '../../core/base/text/bytes.js';
 import { integerOf, type Parser, type Stream } from './stream.js';
 
 const [FINAL, COMPRESSED, MASKED] = [0x80, 0x40, 0x80];

@@ -1,4 +1,4 @@
-import type { Preset } from '../kit/presets/preset.js';
+import type { Preset } from '../../core/protocol/presets/preset.js';
 import { consul } from './consul.js';
 import { etcd } from './etcd.js';
 import { patroni } from './patroni.js';

@@ -2,8 +2,8 @@
 // violation names, and adds what explains them, in the order of `explainingPoints`, until the screen is full.
 // test/report/argument/limits.test.ts has a trace for each constant.
 
-import { stopsNodes } from '../../faults/traits.js';
-import type { FaultEpisode, TraceRow } from '../../runner/result.js';
+import { stopsNodes } from '../../core/faults/traits.js';
+import type { FaultEpisode, TraceRow } from '../../core/runner/result.js';
 import { ReceivedVotes } from '../counterexample/received-votes.js';
 import { usesSockets } from '../diagnosis/exchanges.js';
 import { lostDisks, neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';

@@ -1,5 +1,5 @@
 // Finds the messages on which a node acted. They stand in for the reasons if a protocol has no explainers.
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { type Step, triggerOf } from '../diagnosis/step.js';
 import { answererOf, type Case, type Point } from './case.js';

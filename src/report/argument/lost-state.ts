@@ -1,5 +1,5 @@
 // Finds the restarts and writes behind the state on which a node acted, for a protocol that has no explainers.
-import { DISK_WRITES } from '../../models/durable-writes.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import { neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
 import { type Step, triggerOf } from '../diagnosis/step.js';

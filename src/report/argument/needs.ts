@@ -1,7 +1,8 @@
 // Words the faults that a failure needs, and the assumptions of the protocol that they break.
-import type { Scenario } from '../../scenario/scenario.js';
-import { sentence } from '../../text/display.js';
-import { instant, limit, plural, span } from '../../text/quantities.js';
+
+import { sentence } from '../../core/base/text/display.js';
+import { instant, limit, plural, span } from '../../core/base/text/quantities.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import type { NeededFault, Needs } from '../results/shrinking.js';
 import { printable } from '../terminal/text.js';

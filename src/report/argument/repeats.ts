@@ -1,4 +1,4 @@
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import type { SliceRow } from '../diagnosis/slice-row.js';
 import { LATE_US } from '../diagnosis/space-time.js';
 

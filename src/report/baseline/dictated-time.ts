@@ -1,7 +1,7 @@
 // A time that spans a fault consists of the fault's length, which the scenario dictates, and the time that the system
 // needs. A tolerance applies only to the second part.
-import { mayIncludeFault } from '../../metrics/laws.js';
-import { mean } from '../../metrics/statistics/difference.js';
+import { mayIncludeFault } from '../../core/metrics/laws.js';
+import { mean } from '../../core/metrics/statistics/difference.js';
 import type { ReportedRun, ReportedScenario } from '../results/reported-scenario.js';
 
 /** A wait begins with the first request that meets the fault, so it may be this fraction of the fault's length. */

@@ -1,6 +1,6 @@
-import { LATENCY } from '../../metrics/availability/operation-latency.js';
-import { mean } from '../../metrics/statistics/difference.js';
-import { findingName } from '../../verdicts/verdicts.js';
+import { LATENCY } from '../../core/metrics/availability/operation-latency.js';
+import { mean } from '../../core/metrics/statistics/difference.js';
+import { findingName } from '../../core/verdicts/verdicts.js';
 import type { ReportedRun, SampleSummary } from '../results/reported-scenario.js';
 
 type Nullish = number | null | undefined;

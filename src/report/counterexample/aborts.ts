@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 
 export const ABORTS = 'aborts';
 export const IS_REFUSED = 'is refused';

@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../runner/result.js';
-import { ROLLBACK_ON_CLOSE } from '../../text/log-lines.js';
-import { span } from '../../text/quantities.js';
+import { ROLLBACK_ON_CLOSE } from '../../core/base/text/log-lines.js';
+import { span } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
 import { refusalVerbs } from './aborts.js';
 import { DiskWatch } from './disk-watch.js';

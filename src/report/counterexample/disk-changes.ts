@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../runner/result.js';
-import type { KeyWrite } from '../../sim/disk/key-write.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import type { KeyWrite } from '../../core/sim/disk/key-write.js';
 
 /** A write to one variable on a disk. */
 export interface DiskChange {

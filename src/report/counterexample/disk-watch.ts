@@ -1,7 +1,7 @@
-import { faultNamed } from '../../faults/traits.js';
-import { DurableWrites } from '../../models/durable-writes.js';
-import type { TraceRow } from '../../runner/result.js';
-import { plural } from '../../text/quantities.js';
+import { plural } from '../../core/base/text/quantities.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import { DurableWrites } from '../../core/models/durable-writes.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.js';
 import { keyChangeOf } from './disk-changes.js';
 import type { Notation } from './notation.js';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { noteOf } from '../narration/caption.js';
 import { type Reasons, TONES } from '../narration/reasons.js';
 import type { DescribedRow } from './counterexample.js';

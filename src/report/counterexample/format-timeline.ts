@@ -1,6 +1,6 @@
-import type { RunViolation, TraceRow } from '../../runner/result.js';
-import { shortenedMessage } from '../../text/shorten.js';
-import { transactionName } from '../../text/transaction-name.js';
+import { shortenedMessage } from '../../core/base/text/shorten.js';
+import { transactionName } from '../../core/base/text/transaction-name.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import type { ShownPeriod } from '../measured-periods.js';
 import type { Painter } from '../painter.js';
 import { printable, stack } from '../terminal/text.js';

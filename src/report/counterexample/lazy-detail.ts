@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { narrate, type Sentence, type Words } from './narrate.js';
 import type { TimelineRow, Tone } from './timeline.js';
 

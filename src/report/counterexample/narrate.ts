@@ -1,5 +1,5 @@
-import type { Intercepted, TraceRow } from '../../runner/result.js';
-import { plural } from '../../text/quantities.js';
+import { plural } from '../../core/base/text/quantities.js';
+import type { Intercepted, TraceRow } from '../../core/runner/result.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { fileRecordInWords, isUnreached, pathInWords } from '../processes/file-records.js';
 import { reportedStepInWords } from '../processes/reported-steps.js';

@@ -1,6 +1,6 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { PicturedEvent, PicturedMessage } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
+import type { PicturedEvent, PicturedMessage } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { type Reasons, reasonsOf } from '../narration/reasons.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 import { attempt } from './attempt.js';

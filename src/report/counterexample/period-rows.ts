@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
-import { instant } from '../../text/quantities.js';
+import { printable } from '../../core/base/text/display.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { extentInWords, type ShownPeriod } from '../measured-periods.js';
 import { refusalVerbs } from './aborts.js';
 import { operationInWords } from './narrate.js';

@@ -1,5 +1,5 @@
-import type { PicturedMessage } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
+import type { PicturedMessage } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 
 type Message = Partial<PicturedMessage>;
 

@@ -1,7 +1,7 @@
-import { faultNamed, stopsNodes } from '../../faults/traits.js';
-import { backup } from '../../faults/verbs/backup.js';
-import type { TraceRow } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import { faultNamed, stopsNodes } from '../../core/faults/traits.js';
+import { backup } from '../../core/faults/verbs/backup.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { printable } from '../terminal/text.js';
 
 /** Returns true for the row in which a fault stops nodes and gives them other disks. */

@@ -1,7 +1,7 @@
-import { ABORTS } from '../../metrics/availability/availability.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import type { FiredEntry } from '../../runner/sweep/evidence.js';
-import { duration, number } from '../../text/quantities.js';
+import { duration, number } from '../../core/base/text/quantities.js';
+import { ABORTS } from '../../core/metrics/availability/availability.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import type { FiredEntry } from '../../core/runner/sweep/evidence.js';
 import { episodeInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { flow, hang, headingWidth, left, plural, widthOf } from '../terminal/text.js';

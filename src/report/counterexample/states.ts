@@ -1,5 +1,5 @@
-import type { RunViolation } from '../../runner/result.js';
-import type { Status } from '../../sim/world.js';
+import type { RunViolation } from '../../core/runner/result.js';
+import type { Status } from '../../core/sim/world.js';
 import type { Painter } from '../painter.js';
 import { tableLines } from '../terminal/table.js';
 import { flow, hang, left, plural, printable, widest, widthOf } from '../terminal/text.js';

@@ -1,4 +1,4 @@
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import type { Painter } from '../painter.js';
 import { hang, left, printable, right, widest, widthOf, wrap } from '../terminal/text.js';
 

@@ -1,6 +1,6 @@
-import type { FaultDefinition } from '../../faults/definition.js';
-import { faultNamed } from '../../faults/traits.js';
-import type { TraceRow } from '../../runner/result.js';
+import type { FaultDefinition } from '../../core/faults/definition.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { ReceivedVotes } from './received-votes.js';
 import { ReplacedDisks } from './replaced-disks.js';
 

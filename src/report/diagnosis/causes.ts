@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import type { Senders } from './senders.js';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { isLoopback, isTransport } from '../processes/segments.js';
 import type { Senders } from './senders.js';

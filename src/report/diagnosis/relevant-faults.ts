@@ -1,5 +1,5 @@
-import { stopsNodes } from '../../faults/traits.js';
-import type { FaultEpisode, Intercepted, TraceRow } from '../../runner/result.js';
+import { stopsNodes } from '../../core/faults/traits.js';
+import type { FaultEpisode, Intercepted, TraceRow } from '../../core/runner/result.js';
 import { membersOf } from '../counterexample/narrate.js';
 import { replacesDisks } from '../counterexample/replaced-disks.js';
 import type { Senders } from './senders.js';

@@ -1,5 +1,5 @@
-import { DISK_WRITES } from '../../models/durable-writes.js';
-import type { TraceRow } from '../../runner/result.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 

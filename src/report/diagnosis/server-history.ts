@@ -1,4 +1,4 @@
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';

@@ -1,6 +1,7 @@
 // A stall is reported when the simulator stops waiting, which may be minutes after the events that explain it.
-import type { RunViolation, TraceRow } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+
+import { instant } from '../../core/base/text/quantities.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { printable } from '../terminal/text.js';
 import { stillRepeats } from './cycle.js';

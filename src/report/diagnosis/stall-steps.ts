@@ -1,6 +1,6 @@
 // Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
 // itself. Nothing here assumes that a message needs a reply or a retransmission.
-import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import type { Case } from '../argument/case.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import { isTransport } from '../processes/segments.js';

@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../runner/result.js';
-import type { Status } from '../../sim/world.js';
-import { instant, span } from '../../text/quantities.js';
+import { instant, span } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import type { Status } from '../../core/sim/world.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { fateOf, timerInWords } from '../counterexample/narrate.js';
 import { statesTable, valueInWords } from '../counterexample/states.js';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { clientTypeOf, typeOf } from '../counterexample/message-fields.js';
 import { isTransport } from '../processes/segments.js';

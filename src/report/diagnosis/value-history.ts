@@ -1,4 +1,4 @@
-import type { RunViolation } from '../../runner/result.js';
+import type { RunViolation } from '../../core/runner/result.js';
 import type { Words } from '../counterexample/narrate.js';
 import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
 import { type TimelineRow, timelineTable } from '../counterexample/timeline.js';

@@ -1,5 +1,5 @@
-import type { RunViolation, TraceRow } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import { fateOf } from '../counterexample/narrate.js';
 import { messageTypeOf } from './step.js';
 

@@ -1,13 +1,13 @@
 // The figures in a table of drills. They are the protocol's main figures, as far as one fault decides them.
 
-import { AVAILABLE_TIME, THROUGHPUT_NAME } from '../../metrics/availability/availability.js';
-import { GOODPUT } from '../../metrics/availability/goodput-recovery.js';
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
-import { FAILOVER_TIME } from '../../metrics/leadership/leadership.js';
-import { type Metric, rankingOf } from '../../metrics/metric.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { missing } from '../../text/quantities.js';
+import { missing } from '../../core/base/text/quantities.js';
+import { AVAILABLE_TIME, THROUGHPUT_NAME } from '../../core/metrics/availability/availability.js';
+import { GOODPUT } from '../../core/metrics/availability/goodput-recovery.js';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
+import { DETECTION_TIME } from '../../core/metrics/leadership/detection.js';
+import { FAILOVER_TIME } from '../../core/metrics/leadership/leadership.js';
+import { type Metric, rankingOf } from '../../core/metrics/metric.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { checkOf, distinct, type Figure, figureOf, protocolFiguresOf, textOf } from '../main-figures.js';
 import type { Cell, Family } from '../variants/comparison.js';
 

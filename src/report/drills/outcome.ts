@@ -1,15 +1,15 @@
 // What a drill did to the service, as read from its metrics.
 
-import { ABORTS } from '../../metrics/availability/availability.js';
-import { LATENCY_WITHOUT_FAULTS } from '../../metrics/availability/operation-latency.js';
-import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { TOTAL_OUTAGE_PER_FAULT } from '../../metrics/availability/total-outage.js';
-import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
-import { FAILOVER_TIME, LEADERLESS_TIME } from '../../metrics/leadership/leadership.js';
-import { decidesOnce } from '../../metrics/protocol/ballots.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { displayLabel } from '../../text/names.js';
-import { plural } from '../../text/quantities.js';
+import { displayLabel } from '../../core/base/text/names.js';
+import { plural } from '../../core/base/text/quantities.js';
+import { ABORTS } from '../../core/metrics/availability/availability.js';
+import { LATENCY_WITHOUT_FAULTS } from '../../core/metrics/availability/operation-latency.js';
+import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
+import { TOTAL_OUTAGE_PER_FAULT } from '../../core/metrics/availability/total-outage.js';
+import { DETECTION_TIME } from '../../core/metrics/leadership/detection.js';
+import { FAILOVER_TIME, LEADERLESS_TIME } from '../../core/metrics/leadership/leadership.js';
+import { decidesOnce } from '../../core/metrics/protocol/ballots.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 
 /** The worst comes first. */
 export const OUTCOMES = {

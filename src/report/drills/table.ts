@@ -1,8 +1,8 @@
 // The table of a file's drills, for the terminal, Markdown and HTML.
 
-import type { ScenarioResult, Verdict } from '../../runner/result.js';
-import type { Drill } from '../../scenario/scenario.js';
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
+import type { ScenarioResult, Verdict } from '../../core/runner/result.js';
+import type { Drill } from '../../core/scenario/scenario.js';
 import type { Figure } from '../main-figures.js';
 import { type Cell, type Family, notesOnChecks } from '../variants/comparison.js';
 import { passingValuesInWords } from '../variants/passing-values.js';

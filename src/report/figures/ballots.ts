@@ -1,6 +1,6 @@
-import type { ClusterPicture, PicturedNode, PictureText } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { ClusterPicture, PicturedNode, PictureText } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { attempt } from '../counterexample/attempt.js';
 import type { Caption } from '../narration/caption.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';

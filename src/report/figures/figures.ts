@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { keyMoments, type SummaryPart } from '../narration/summary.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 import { ballotSlide } from './ballots.js';

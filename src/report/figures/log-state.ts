@@ -1,6 +1,6 @@
-import type { PictureColour } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
+import type { PictureColour } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { attempt } from '../counterexample/attempt.js';
 import { inFull } from '../counterexample/states.js';
 import { drawnLogOf, TracedDisks } from '../narration/traced-disks.js';

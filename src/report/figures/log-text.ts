@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { left, printable, right, widest, wrap } from '../terminal/text.js';
 import type { TracePart } from '../traces/trace-format.js';
 import type { TraceSetting } from '../traces/trace-setting.js';

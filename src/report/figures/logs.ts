@@ -1,4 +1,4 @@
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import type { Caption } from '../narration/caption.js';
 import { COLOURS } from '../traces/svg-text.js';
 import { hiddenCount, type LogCell, type LogState, legendOf, UNKNOWN_LOG } from './log-state.js';

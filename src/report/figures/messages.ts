@@ -1,4 +1,4 @@
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import { byName } from '../faults-in-words.js';
 import { ARROW, COLOURS } from '../traces/svg-text.js';
 import type { TraceSetting } from '../traces/trace-setting.js';

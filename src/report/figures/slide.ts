@@ -1,6 +1,6 @@
-import type { PictureColour } from '../../protocols/kit/picture.js';
-import { printable, widthOf } from '../../text/display.js';
-import { instant } from '../../text/quantities.js';
+import { printable, widthOf } from '../../core/base/text/display.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { PictureColour } from '../../core/protocol/picture.js';
 import type { Tone } from '../counterexample/timeline.js';
 import type { Caption } from '../narration/caption.js';
 import { cut, wrap } from '../terminal/text.js';

@@ -1,5 +1,5 @@
-import type { MessageLabel, PicturedMessage } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
+import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { attempt } from '../counterexample/attempt.js';
 import { typeOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';

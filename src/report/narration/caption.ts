@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { typeOf } from '../counterexample/message-fields.js';
 import type { Words } from '../counterexample/narrate.js';
 import type { Tone } from '../counterexample/timeline.js';

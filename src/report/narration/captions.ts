@@ -1,5 +1,5 @@
-import type { RunViolation, TraceRow } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import { wordsOf } from '../counterexample/counterexample.js';
 import { notationOf } from '../counterexample/notation.js';
 import { TraceContext } from '../counterexample/trace-context.js';

@@ -1,6 +1,6 @@
-import type { Reply } from '../../models/client.js';
-import type { TraceRow } from '../../runner/result.js';
-import { span } from '../../text/quantities.js';
+import { span } from '../../core/base/text/quantities.js';
+import type { Reply } from '../../core/models/client.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { narrate, operationInWords } from '../counterexample/narrate.js';
 import { isShortExample } from '../traces/trace-setting.js';
 import { type Draft, noteOf, type Topic } from './caption.js';

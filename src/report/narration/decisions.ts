@@ -1,7 +1,7 @@
-import { faultNamed } from '../../faults/traits.js';
-import type { PicturedMessage } from '../../protocols/kit/picture.js';
-import type { TraceRow } from '../../runner/result.js';
-import { transactionName } from '../../text/transaction-name.js';
+import { transactionName } from '../../core/base/text/transaction-name.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import type { PicturedMessage } from '../../core/protocol/picture.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { narrate } from '../counterexample/narrate.js';
 import { inFull, valueInWords } from '../counterexample/states.js';
 import { causeOf, noteOf, type Topic } from './caption.js';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { narrate, type Words } from '../counterexample/narrate.js';
 import type { TimelineRow } from '../counterexample/timeline.js';
 import { plural } from '../terminal/text.js';

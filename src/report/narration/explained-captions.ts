@@ -1,5 +1,5 @@
-import type { Reason } from '../../protocols/kit/narration/reasons.js';
-import type { TraceRow } from '../../runner/result.js';
+import type { Reason } from '../../core/protocol/narration/reasons.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.js';
 import { type Draft, noteOf } from './caption.js';
 import { type Reasons, reasonsOf, TONES } from './reasons.js';

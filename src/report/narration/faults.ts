@@ -1,6 +1,6 @@
-import { faultNamed, processOf, stopsNodes } from '../../faults/traits.js';
-import type { Intercepted, TraceRow } from '../../runner/result.js';
-import { span } from '../../text/quantities.js';
+import { span } from '../../core/base/text/quantities.js';
+import { faultNamed, processOf, stopsNodes } from '../../core/faults/traits.js';
+import type { Intercepted, TraceRow } from '../../core/runner/result.js';
 import { replacesDisks } from '../counterexample/replaced-disks.js';
 import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
 import { plural } from '../terminal/text.js';

@@ -1,6 +1,6 @@
-import { faultNamed, processOf } from '../../faults/traits.js';
-import type { TraceRow } from '../../runner/result.js';
-import { span } from '../../text/quantities.js';
+import { span } from '../../core/base/text/quantities.js';
+import { faultNamed, processOf } from '../../core/faults/traits.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { epochInWords } from '../counterexample/narrate.js';
 import { hitInWords } from '../faults-in-words.js';
 import { isWorkedExample } from '../traces/trace-setting.js';

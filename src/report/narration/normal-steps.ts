@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { isWorkedExample, narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
 import type { Topic } from './caption.js';
 import { operations } from './clients.js';

@@ -1,9 +1,9 @@
-import { faultNamed } from '../../faults/traits.js';
-import { DISK_WRITES } from '../../models/durable-writes.js';
-import type { Handler, Reason } from '../../protocols/kit/narration/reasons.js';
-import type { TraceRow } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
-import { span } from '../../text/quantities.js';
+import { printable } from '../../core/base/text/display.js';
+import { span } from '../../core/base/text/quantities.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
+import type { Handler, Reason } from '../../core/protocol/narration/reasons.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { attempt } from '../counterexample/attempt.js';
 import type { Tone } from '../counterexample/timeline.js';
 import { startsHandler, TraceContext } from '../counterexample/trace-context.js';

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../runner/result.js';
-import { transactionName } from '../../text/transaction-name.js';
+import { transactionName } from '../../core/base/text/transaction-name.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { TimelineOptions } from '../counterexample/format-timeline.js';
 import { timelineTable } from '../counterexample/timeline.js';
 import { stack } from '../terminal/text.js';

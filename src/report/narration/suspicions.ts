@@ -1,7 +1,7 @@
-import type { FaultDefinition } from '../../faults/definition.js';
-import { faultNamed } from '../../faults/traits.js';
-import type { TraceRow } from '../../runner/result.js';
-import { span } from '../../text/quantities.js';
+import { span } from '../../core/base/text/quantities.js';
+import type { FaultDefinition } from '../../core/faults/definition.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { Draft, Narration, Topic } from './caption.js';
 
 /**

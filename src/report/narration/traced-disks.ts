@@ -1,6 +1,6 @@
-import { DISK_WRITES } from '../../models/durable-writes.js';
-import type { TracedDisk } from '../../protocols/kit/narration/reasons.js';
-import type { TraceRow } from '../../runner/result.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
+import type { TracedDisk } from '../../core/protocol/narration/reasons.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../runner/result.js';
+import type { Verdict } from '../../core/runner/result.js';
 import type { MetricComparison, ScenarioComparison } from '../results/comparison.js';
 import type { Extreme, Sighting } from './extremes.js';
 

@@ -1,7 +1,7 @@
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
-import { type Bin, histogramOf } from '../../metrics/statistics/histogram.js';
-import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
+import { isOnlyShown } from '../../core/metrics/statistics/bounds.js';
+import { type Bin, histogramOf } from '../../core/metrics/statistics/histogram.js';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
 import { describe, outcomeOf } from '../terminal/expectations.js';
 
 /** The samples of a duration, with the scenario's bounds on it. Times are in microseconds. */

@@ -1,7 +1,7 @@
 // Finds the runs behind the maxima and minima of a sweep, so that the HTML report can open them.
-import { latencyRangesOf } from '../../metrics/availability/operation-latency.js';
-import { NO_FAULT } from '../../metrics/metric.js';
-import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import { latencyRangesOf } from '../../core/metrics/availability/operation-latency.js';
+import { NO_FAULT } from '../../core/metrics/metric.js';
+import type { RunResult, ScenarioResult } from '../../core/runner/result.js';
 
 /** The seed of a figure, and the start of the measured period if it has one. */
 export interface Sighting {

@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../runner/result.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { hasDrills } from '../drills/table.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
 import { scaledTimeNotes } from '../terminal/scaled-times.js';

@@ -1,9 +1,9 @@
 // The figures of a scenario for the HTML report. The terminal's functions select and word them.
 
-import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
-import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
-import type { ScenarioResult, Statistics } from '../../runner/result.js';
-import { joined, plural, withCommas } from '../../text/quantities.js';
+import { joined, plural, withCommas } from '../../core/base/text/quantities.js';
+import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.js';
+import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.js';
+import type { ScenarioResult, Statistics } from '../../core/runner/result.js';
 import { type Responses, responsesOf } from '../counterexample/responses.js';
 import {
   type MeasuredRow,

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../runner/result.js';
+import type { Verdict } from '../../core/runner/result.js';
 import type { FailurePage } from './failure-page.js';
 import type { Order } from './order.js';
 

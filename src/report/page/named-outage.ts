@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../runner/result.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { outageInWords } from '../terminal/outages.js';
 import type { Sighting } from './extremes.js';
 import { passagesOf } from './named-seeds.js';

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../runner/result.js';
+import type { Verdict } from '../../core/runner/result.js';
 import type { ComparisonPage } from './comparison-page.js';
 import type { HistoryPicture } from './history-picture.js';
 import type { HuntPage } from './hunt-page.js';

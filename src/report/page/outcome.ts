@@ -1,5 +1,5 @@
-import { measuredLengthOf } from '../../metrics/metric.js';
-import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
+import { measuredLengthOf } from '../../core/metrics/metric.js';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
 import { extentInWords, type ShownPeriod } from '../measured-periods.js';
 import { worstPeriodOf } from '../missed-period.js';
 import { describe, reasonsOf } from '../terminal/expectations.js';

@@ -1,4 +1,4 @@
-import type { RunViolation, Verdict } from '../../runner/result.js';
+import type { RunViolation, Verdict } from '../../core/runner/result.js';
 import type { ShownPeriod } from '../measured-periods.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 import type { MissedBound } from './outcome.js';

@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import type { RunResult, ScenarioResult } from '../../core/runner/result.js';
 import { labelOf } from '../label.js';
 import type { ComparedRow, ComparisonPage, RegressedSeed } from './comparison-page.js';
 import { extremesOf } from './extremes.js';

@@ -1,4 +1,4 @@
-import type { ScenarioText } from '../../scenario/text/scenario-text.js';
+import type { ScenarioText } from '../../core/scenario/text/scenario-text.js';
 import type { CarriedModules } from './opening.js';
 
 /** The data that is embedded in the playground. */

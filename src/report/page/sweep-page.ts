@@ -1,5 +1,5 @@
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
+import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
 import { labelOf } from '../label.js';
 import { mainColumnsOf, perOf } from '../main-figures.js';
 import { worstPeriodOf } from '../missed-period.js';

@@ -1,7 +1,7 @@
-import { DISK_WRITES } from '../../models/durable-writes.js';
-import type { TraceRow } from '../../runner/result.js';
-import type { FileRecord } from '../../sim/disk/file-record.js';
-import type { UndoneChange } from '../../sim/disk/file-store.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import type { FileRecord } from '../../core/sim/disk/file-record.js';
+import type { UndoneChange } from '../../core/sim/disk/file-store.js';
 import { holds, type Sought } from '../diagnosis/holds.js';
 import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from './file-records.js';
 import { type FileOperation, fileOperationIn, operationInWords } from './file-windows.js';

@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../runner/result.js';
-import type { FileRecord } from '../../sim/disk/file-record.js';
-import type { UndoneChange } from '../../sim/disk/file-store.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import type { FileRecord } from '../../core/sim/disk/file-record.js';
+import type { UndoneChange } from '../../core/sim/disk/file-store.js';
 import { plural, printable } from '../terminal/text.js';
 
 /** Returns the entry as a file record if it belongs to the log that stores a node's files, and null otherwise. */

@@ -1,10 +1,10 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 
-import type { TraceRow } from '../../runner/result.js';
-import type { FilePart, FileRecord } from '../../sim/disk/file-record.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Wait } from '../../sim/process/programs.js';
-import { instant, span } from '../../text/quantities.js';
+import { instant, span } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
+import type { FilePart, FileRecord } from '../../core/sim/disk/file-record.js';
+import type { Microseconds } from '../../core/sim/message.js';
+import type { Wait } from '../../core/sim/process/programs.js';
 import { plural, printable, wrap } from '../terminal/text.js';
 import { fileRecordOf, isUnreached, pathInWords } from './file-records.js';
 

@@ -1,9 +1,9 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
-import { faultNamed } from '../../faults/traits.js';
-import { DISK_WRITES } from '../../models/durable-writes.js';
-import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
-import type { FilePart } from '../../sim/disk/file-record.js';
-import type { UndoneChange } from '../../sim/disk/file-store.js';
+import { faultNamed } from '../../core/faults/traits.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.js';
+import type { FaultEpisode, RunViolation, TraceRow } from '../../core/runner/result.js';
+import type { FilePart } from '../../core/sim/disk/file-record.js';
+import type { UndoneChange } from '../../core/sim/disk/file-store.js';
 import { lossesIn, pathInWords, undoneIn } from './file-records.js';
 import {
   type FileOperation,

@@ -1,6 +1,6 @@
 // What `replay --stacks`, `--export` and `--core` print.
 
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
 import { quoted } from '../reproduce.js';
 import type { Core, Export, Inspection } from '../results/inspection.js';
 import { left, plural, printable, widest } from '../terminal/text.js';

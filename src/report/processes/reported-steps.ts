@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../runner/result.js';
+import type { TraceRow } from '../../core/runner/result.js';
 
 const STEPS: Partial<Record<string, (fields: Readonly<Record<string, unknown>>) => string>> = {
   'paxos:propose': ({ value }) => `wants to propose ${value}`,

@@ -1,8 +1,8 @@
 // Programs that use sockets exchange TCP segments. Reports show the application's messages instead.
 
-import type { Decoded } from '../../plugin/wire-decoder.js';
-import type { TraceRow } from '../../runner/result.js';
-import { bytesInWords } from '../../text/bytes.js';
+import { bytesInWords } from '../../core/base/text/bytes.js';
+import type { Decoded } from '../../core/plugin/wire-decoder.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import type { Sentence } from '../counterexample/narrate.js';
 import { printable } from '../terminal/text.js';
 

@@ -1,4 +1,4 @@
-import type { Wait } from '../../sim/process/programs.js';
+import type { Wait } from '../../core/sim/process/programs.js';
 import type { NodeStacks } from '../results/inspection.js';
 import { plural, printable } from '../terminal/text.js';
 

@@ -1,5 +1,5 @@
-import { needsEverySample } from '../../metrics/revisions.js';
-import type { ScenarioResult } from '../../runner/result.js';
+import { needsEverySample } from '../../core/metrics/revisions.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { dictatedFraction } from '../baseline/dictated-time.js';
 import { type ComparedRun, reportedRun, summaryIn } from '../baseline/reported-run.js';
 import { labelOf } from '../label.js';

@@ -1,4 +1,4 @@
-import type { ExpectationResult, Verdict } from '../../runner/result.js';
+import type { ExpectationResult, Verdict } from '../../core/runner/result.js';
 import type { ComparisonPage } from '../page/comparison-page.js';
 import type { HuntPage } from '../page/hunt-page.js';
 import type { Painter } from '../painter.js';

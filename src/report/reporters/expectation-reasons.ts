@@ -1,5 +1,5 @@
-import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { displayLabel } from '../../text/names.js';
+import { displayLabel } from '../../core/base/text/names.js';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
 import { describe } from '../terminal/expectations.js';
 import { reasonOf } from '../terminal/verdict.js';
 

@@ -1,5 +1,5 @@
-import type { Verdict } from '../../runner/result.js';
-import { worstVerdict } from '../../verdicts/verdicts.js';
+import type { Verdict } from '../../core/runner/result.js';
+import { worstVerdict } from '../../core/verdicts/verdicts.js';
 import { plural } from '../terminal/text.js';
 import type { CheckContext, CheckReport, HistoryCase } from './reporter.js';
 

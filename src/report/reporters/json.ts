@@ -1,6 +1,6 @@
-import { asStored } from '../../models/json.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { jsonText } from '../../text/display.js';
+import { jsonText } from '../../core/base/text/display.js';
+import { asStored } from '../../core/models/json.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { gateVerdict } from './gate.js';
 import { worstOf } from './histories.js';
 import {

@@ -1,6 +1,6 @@
-import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { scenarioVerdict } from '../../verdicts/verdicts.js';
+import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
+import { scenarioVerdict } from '../../core/verdicts/verdicts.js';
 import { isAssertionResult, labelOf } from '../label.js';
 import { type MainColumn, mainColumnsOf } from '../main-figures.js';
 import { AROUND_VIOLATION, reproduceCommand } from '../reproduce.js';

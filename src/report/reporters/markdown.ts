@@ -1,6 +1,6 @@
-import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { displayLabel } from '../../text/names.js';
+import { displayLabel } from '../../core/base/text/names.js';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';

@@ -1,6 +1,6 @@
-import { metricsOf } from '../../metrics/registry.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { jsonText } from '../../text/display.js';
+import { jsonText } from '../../core/base/text/display.js';
+import { metricsOf } from '../../core/metrics/registry.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import type { CommandReport } from './command-report.js';
 import { partsOf } from './gate.js';
 import { commandDocument, headDocument, runDocument, scenarioDocument, skippedDocument } from './json-report.js';

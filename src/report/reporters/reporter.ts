@@ -1,5 +1,5 @@
-import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import type { FailureDetail } from '../failure.js';
 import type { HistoryPicture } from '../page/history-picture.js';
 import type { HuntPage } from '../page/hunt-page.js';

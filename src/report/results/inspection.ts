@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { Wait } from '../../sim/process/programs.js';
+import type { Microseconds } from '../../core/sim/message.js';
+import type { Wait } from '../../core/sim/process/programs.js';
 
 /** One file or directory at the top of an export. */
 export interface Export {

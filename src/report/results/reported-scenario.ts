@@ -1,6 +1,6 @@
-import type { MetricRevisions } from '../../metrics/metric.js';
-import type { Unit } from '../../metrics/statistics/statistics.js';
-import type { ExpectationResult, Verdict } from '../../runner/result.js';
+import type { MetricRevisions } from '../../core/metrics/metric.js';
+import type { Unit } from '../../core/metrics/statistics/statistics.js';
+import type { ExpectationResult, Verdict } from '../../core/runner/result.js';
 import type { ReplayTarget } from '../reproduce.js';
 
 /** The parts of a scenario's JSON report that a comparison needs. */

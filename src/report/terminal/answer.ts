@@ -1,4 +1,4 @@
-import type { Answer } from '../../scenario/sections/examples/answer.js';
+import type { Answer } from '../../core/scenario/sections/examples/answer.js';
 import { aligned } from '../figures/log-text.js';
 import type { Painter } from '../painter.js';
 import { flow, hang, printable, wrap } from './text.js';

@@ -1,6 +1,6 @@
-import type { ScenarioResult } from '../../runner/result.js';
-import type { Counts } from '../../runner/run-result.js';
-import { displayLabel } from '../../text/names.js';
+import { displayLabel } from '../../core/base/text/names.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import type { Counts } from '../../core/runner/run-result.js';
 import type { Painter } from '../painter.js';
 import { flow, headingWidth, printable, section, withCommas } from './text.js';
 

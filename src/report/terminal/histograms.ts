@@ -1,8 +1,8 @@
-import { histogramOf } from '../../metrics/statistics/histogram.js';
-import { wilsonInterval } from '../../metrics/statistics/intervals.js';
-import { whyCensored } from '../../metrics/statistics/statistics.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../text/quantities.js';
+import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../core/base/text/quantities.js';
+import { histogramOf } from '../../core/metrics/statistics/histogram.js';
+import { wilsonInterval } from '../../core/metrics/statistics/intervals.js';
+import { whyCensored } from '../../core/metrics/statistics/statistics.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
 import { seedsBeyondBounds } from './verdict.js';

@@ -1,6 +1,6 @@
-import { processOf } from '../../faults/traits.js';
-import type { FaultEpisode, RunResult, ScenarioResult } from '../../runner/result.js';
-import { instant } from '../../text/quantities.js';
+import { instant } from '../../core/base/text/quantities.js';
+import { processOf } from '../../core/faults/traits.js';
+import type { FaultEpisode, RunResult, ScenarioResult } from '../../core/runner/result.js';
 import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { flow, hang, headingWidth, printable, section, widthOf } from './text.js';

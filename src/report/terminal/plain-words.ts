@@ -1,14 +1,14 @@
 // Sentences that say what the figures of a sweep mean.
 
-import { faultOf } from '../../faults/traits.js';
-import { AVAILABLE_TIME } from '../../metrics/availability/availability.js';
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
-import { BALLOTS_TO_DECIDE } from '../../metrics/protocol/ballots.js';
-import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
-import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { duration, span } from '../../text/quantities.js';
+import { duration, span } from '../../core/base/text/quantities.js';
+import { faultOf } from '../../core/faults/traits.js';
+import { AVAILABLE_TIME } from '../../core/metrics/availability/availability.js';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
+import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.js';
+import { BALLOTS_TO_DECIDE } from '../../core/metrics/protocol/ballots.js';
+import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../core/metrics/protocol/detectors.js';
+import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { outageSentences } from './outages.js';

@@ -1,6 +1,6 @@
-import { NO_FAULT } from '../../metrics/metric.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { figure } from '../../text/quantities.js';
+import { figure } from '../../core/base/text/quantities.js';
+import { NO_FAULT } from '../../core/metrics/metric.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { withCommas } from './text.js';
 
 interface Totals {

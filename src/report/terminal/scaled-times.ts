@@ -1,6 +1,6 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import { duration } from '../../text/quantities.js';
-import { asDuration, asRange } from '../../text/written-durations.js';
+import { duration } from '../../core/base/text/quantities.js';
+import { asDuration, asRange } from '../../core/base/text/written-durations.js';
+import type { Scenario } from '../../core/scenario/scenario.js';
 import { flow, printable, wrap } from './text.js';
 
 /** Clients with the same timeout are listed by name up to this number, and counted beyond it. */

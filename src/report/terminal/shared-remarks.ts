@@ -1,6 +1,6 @@
 // Prints the remarks on the scenarios that appear only in a table, each once for its file.
 
-import type { ScenarioResult } from '../../runner/result.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { thresholdLines } from '../threshold.js';

@@ -1,5 +1,5 @@
-import type { ScenarioResult } from '../../runner/result.js';
-import { comparedVerdict } from '../../verdicts/verdicts.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import { comparedVerdict } from '../../core/verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import { mainColumnsOf } from '../main-figures.js';
 import type { Painter } from '../painter.js';

@@ -1,6 +1,6 @@
-import { harmless, isWide, printable, widthOf } from '../../text/display.js';
-import { plural, withCommas } from '../../text/quantities.js';
-import { withoutSecrets } from '../../text/secrets.js';
+import { harmless, isWide, printable, widthOf } from '../../core/base/text/display.js';
+import { plural, withCommas } from '../../core/base/text/quantities.js';
+import { withoutSecrets } from '../../core/base/text/secrets.js';
 
 export { plural, printable, widthOf, withCommas };
 

@@ -1,5 +1,5 @@
-import type { Statistics } from '../../runner/result.js';
-import { type Bound, figure, joined, missing } from '../../text/quantities.js';
+import { type Bound, figure, joined, missing } from '../../core/base/text/quantities.js';
+import type { Statistics } from '../../core/runner/result.js';
 import { statisticParts } from '../metric-figures.js';
 import { tableLines } from './table.js';
 import { plural, printable } from './text.js';

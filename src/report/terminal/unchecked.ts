@@ -1,6 +1,6 @@
 // Prints the checks that got no verdict.
-import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { briefLineText, groupedByReason } from '../../verdicts/unchecked.js';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
+import { briefLineText, groupedByReason } from '../../core/verdicts/unchecked.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, printable, section, wrap } from './text.js';

@@ -1,6 +1,6 @@
-import { printable } from '../../text/display.js';
-import { withoutSecrets } from '../../text/secrets.js';
-import { shortened } from '../../text/shorten.js';
+import { printable } from '../../core/base/text/display.js';
+import { withoutSecrets } from '../../core/base/text/secrets.js';
+import { shortened } from '../../core/base/text/shorten.js';
 import { type Arrow, cutNote, diagramTime, type Item, sequenceOf } from './sequence.js';
 import type { TraceFormat } from './trace-format.js';
 

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../runner/result.js';
-import { jsonText } from '../../text/display.js';
+import { jsonText } from '../../core/base/text/display.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { wordsOf } from '../counterexample/counterexample.js';
 import { typeOf } from '../counterexample/message-fields.js';
 import { narrate, operationInWords, type Words } from '../counterexample/narrate.js';

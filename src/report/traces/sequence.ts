@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
-import { instant } from '../../text/quantities.js';
+import { printable } from '../../core/base/text/display.js';
+import { instant } from '../../core/base/text/quantities.js';
+import type { TraceRow } from '../../core/runner/result.js';
 import { describeEvents } from '../counterexample/counterexample.js';
 import { contentOf, typeOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';

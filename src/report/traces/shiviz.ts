@@ -1,4 +1,4 @@
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
 import { wordsOf } from '../counterexample/counterexample.js';
 import { narrate } from '../counterexample/narrate.js';
 import { notationOf } from '../counterexample/notation.js';

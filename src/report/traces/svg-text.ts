@@ -1,4 +1,4 @@
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
 import type { Tone } from '../counterexample/timeline.js';
 
 /** The font is monospaced, so that the width of a text is known without measuring it. */

@@ -1,5 +1,5 @@
-import { widthOf } from '../../text/display.js';
-import { shortened } from '../../text/shorten.js';
+import { widthOf } from '../../core/base/text/display.js';
+import { shortened } from '../../core/base/text/shorten.js';
 import { type Arrow, diagramTime, type Item, type Sequence, sequenceOf } from './sequence.js';
 import { ARROW, COLOURS, escaped, FONT } from './svg-text.js';
 import type { TraceFormat } from './trace-format.js';

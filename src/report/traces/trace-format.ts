@@ -1,4 +1,4 @@
-import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.js';
 import type { TraceSetting } from './trace-setting.js';
 
 /** The part of a run to export. The default is the whole run. */

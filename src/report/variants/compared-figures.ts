@@ -1,9 +1,9 @@
 // Selects the rows of figures for the table of variants, which has room for more than the main figures.
 
-import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
-import { boundsOn } from '../../metrics/statistics/bounds.js';
-import type { ScenarioResult } from '../../runner/result.js';
-import { printable } from '../../text/display.js';
+import { printable } from '../../core/base/text/display.js';
+import { CLIENT_OUTAGE } from '../../core/metrics/availability/outage-metrics.js';
+import { boundsOn } from '../../core/metrics/statistics/bounds.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
 import { distinct, type Figure, figureOf, misleads, protocolFiguresOf, rankedFiguresOf } from '../main-figures.js';
 import { otherMetricsOf } from '../terminal/figures.js';
 

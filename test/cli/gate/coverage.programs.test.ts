@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { isInPath } from '../../../src/environment/search-path.js';
+import { isInPath } from '../../../src/io/search-path.js';
 import { project } from './project.js';
 import { calmScenario, store } from './store.js';
 

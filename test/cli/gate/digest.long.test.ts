@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ValueDigest } from '../../../src/runner/recording/value-digest.js';
-import type { NodeId } from '../../../src/sim/message.js';
+import { ValueDigest } from '../../../src/core/runner/recording/value-digest.js';
+import type { NodeId } from '../../../src/core/sim/message.js';
 import { project } from './project.js';
 import { calmScenario, store } from './store.js';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { HuntResult } from '../../../src/features/hunt/generate/result.js';
+import type { HuntResult } from '../../../src/tools/hunt/generate/result.js';
 import { builtInProject, project } from './project.js';
 import { calmScenario, store } from './store.js';
 

@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { library } from '../../api/built.js';
+import { sharedWorker, withoutShrinking } from '../../api/shared-worker.js';
 import { temporaryDirectory } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
-import { sharedWorker, withoutShrinking } from '../../platform/shared-worker.js';
 import { find, isSupported } from '../../programs/native/scenarios.js';
 import { sampled, sized } from '../../size.js';
 

@@ -1,7 +1,7 @@
 // Single edits of a scenario. They come from the table of fields, the protocol's options and the faults.
-import type { Shape, Shapes } from '../../../src/scenario/fields/shape.js';
-import { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
+import type { Shape, Shapes } from '../../../src/core/scenario/fields/shape.js';
+import { SCENARIO_FIELDS } from '../../../src/core/scenario/fields/table.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.js';
 import { FAULTS } from '../grid/samples.js';
 
 export interface Edit {

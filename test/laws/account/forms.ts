@@ -1,7 +1,7 @@
 // The ways to write each field of `expect`, and the ways to override one.
 import { join } from 'node:path';
-import { selectScenarios } from '../../../src/platform/load/select.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.js';
+import { selectScenarios } from '../../../src/operations/load/select.js';
 import { directoryWith } from '../../cli/binary.js';
 
 /** A value, the check that it writes, and a value that replaces it without that check. */

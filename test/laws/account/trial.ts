@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.js';
-import { loadSource } from '../../../src/platform/load/load.js';
-import type { RunOptions } from '../../../src/runner/run-options.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
+import type { RunOptions } from '../../../src/core/runner/run-options.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.js';
+import { loadSource } from '../../../src/operations/load/load.js';
 import type { Edit } from './edits.js';
 
 const SHORT = { scenario: 'account', run: { for: '1s', settle: '2s', seeds: 1 } };

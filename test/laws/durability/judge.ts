@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadSource } from '../../../src/platform/load/load.js';
-import { runSeed } from '../../../src/runner/run.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { loadSource } from '../../../src/operations/load/load.js';
 import { type Cell, scenarioOf, seedsOf } from './cells.js';
 
 const LOSS = /order \d was confirmed and is lost/;

@@ -1,6 +1,6 @@
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
-import { edited } from '../../../src/scenario/fixes/apply.js';
-import { type Loaded, loadScenarios } from '../../../src/scenario/load.js';
+import { edited } from '../../../src/core/scenario/fixes/apply.js';
+import { type Loaded, loadScenarios } from '../../../src/core/scenario/load.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
 
 const registry = defaultRegistry();
 

@@ -3,18 +3,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { conditions } from '../../../src/checkers/conditions/registry.js';
-import { checkHistory } from '../../../src/features/check/node/index.js';
-import type { Json, Model } from '../../../src/models/model.js';
-import { models } from '../../../src/models/registry.js';
+import { conditions } from '../../../src/core/checkers/conditions/registry.js';
+import type { Json, Model } from '../../../src/core/models/model.js';
+import { models } from '../../../src/core/models/registry.js';
+import { checkHistory } from '../../../src/tools/check/node/index.js';
+import { temporaryDirectory } from '../../cli/binary.js';
 import {
   draws,
   type GeneratorOptions,
   generateHistory,
   type Random,
   randomOf,
-} from '../../checkers/linearizability/generate.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+} from '../../core/checkers/linearizability/generate.js';
 import { sized } from '../../size.js';
 
 const SEEDS = Array.from({ length: sized(4, 100) }, (_, seed) => seed);

@@ -2,9 +2,9 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import * as core from '../../../src/api/index.js';
-import * as commands from '../../../src/entries/node.js';
+import * as commands from '../../../src/api/node/index.js';
+import { PublicTypes } from '../../api/types/public-types.js';
 import { passing, root } from '../../cli/binary.js';
-import { PublicTypes } from '../../types/public-types.js';
 
 const types = new PublicTypes(root);
 afterAll(() => types.close());

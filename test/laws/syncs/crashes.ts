@@ -1,8 +1,8 @@
 // Lists the timed crashes of a program, and runs one.
 
 import { join } from 'node:path';
-import { loadSource } from '../../../src/platform/load/load.js';
-import { runSeed } from '../../../src/runner/run.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { loadSource } from '../../../src/operations/load/load.js';
 import type { Fields } from '../model/scenario.js';
 import type { Step } from './programs.js';
 

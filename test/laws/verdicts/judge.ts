@@ -1,7 +1,7 @@
 // Runs one cell through the public library.
 
 import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
-import { livenessOf } from '../../../src/checkers/liveness/registry.js';
+import { livenessOf } from '../../../src/core/checkers/liveness/registry.js';
 import type { Fields } from '../model/scenario.js';
 import { type Cell, expectOf, microsecondsIn, scenarioOf } from './cells.js';
 import type { Untyped } from './defects.js';

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { dependenciesOf } from '../../../src/platform/project/dependencies.js';
+import { dependenciesOf } from '../../../src/operations/load/project/dependencies.js';
+import { library } from '../../api/built.js';
 import { sharedDirectoryWith, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { missing, visit } from '../../page/browser.js';
-import { library } from '../../platform/built.js';
 import { sized } from '../../size.js';
+import { missing, visit } from '../../web/browser.js';
 import { program, project } from './simulate.js';
 
 /** Fails if a node restarts, and sends values that would reveal the machine's time zone and locale. */

@@ -1,19 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { reloadProtocols } from '../../../src/environment/load-settings.js';
-import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/features/hunt/generate/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
-import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
-import { findWeakestCrash } from '../../../src/jobs/programs/weakest-crash.js';
-import { ShrinkSearch } from '../../../src/jobs/shrink/shrink.js';
-import { pluginOf } from '../../../src/runner/plugin.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { withoutPause } from '../../../src/runner/turns.js';
-import { isCostly } from '../../../src/runner/work.js';
-import { probedTimers, probing } from '../../../src/scenario/periods/probe.js';
+import { pluginOf } from '../../../src/core/runner/plugin.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { isCostly } from '../../../src/core/runner/work.js';
+import { probedTimers, probing } from '../../../src/core/scenario/periods/probe.js';
+import { reloadProtocols } from '../../../src/io/load-settings.js';
+import { findWeakestCrash } from '../../../src/operations/workers/jobs/programs/weakest-crash.js';
+import { ShrinkSearch } from '../../../src/operations/workers/jobs/shrink/shrink.js';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/tools/hunt/generate/probe.js';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
+import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.js';
 import { load, program, project } from './simulate.js';
 
 /** An empty loop counts as work, but takes almost no time. */

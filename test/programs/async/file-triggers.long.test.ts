@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/features/hunt/generate/probe.js';
-import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { withoutPause } from '../../../src/runner/turns.js';
-import { scenariosOf } from '../../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/tools/hunt/generate/probe.js';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
+import { scenariosOf } from '../../core/runner/scenario-of.js';
 import { load, program, project, simulateBody } from './simulate.js';
 
 /** Changes a file every 100 ms after its start. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/features/hunt/generate/probe.js';
-import { omittedFaults } from '../../../src/features/hunt/generate/programs/coverage.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { withoutPause } from '../../../src/runner/turns.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/tools/hunt/generate/probe.js';
+import { omittedFaults } from '../../../src/tools/hunt/generate/programs/coverage.js';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
 import { type Files, load, program, project, simulateBody } from './simulate.js';
 
 /** A set that starts a new log at every start. */

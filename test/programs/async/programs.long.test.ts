@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
 import { defineAsync } from '../../../src/programs/async/define.js';
 import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.js';
-import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { sized } from '../../size.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
 

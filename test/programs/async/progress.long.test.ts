@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/runner/run.js';
-import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
 import { load, project, scenarioOf } from './simulate.js';
 
 const SERVER = `export default (node) => {

@@ -1,5 +1,5 @@
-import { runSeed } from '../../../src/runner/run.js';
-import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
 import { sharedDirectoryWith } from '../../cli/binary.js';
 import { scenarioOf } from './simulate.js';
 

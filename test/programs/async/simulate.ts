@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { loadSource } from '../../../src/platform/load/load.js';
-import { withReferencedFiles } from '../../../src/platform/load/referenced-files.js';
-import { runSeed } from '../../../src/runner/run.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.js';
+import { loadSource } from '../../../src/operations/load/load.js';
+import { withReferencedFiles } from '../../../src/operations/load/referenced-files.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 
 export type Files = Readonly<Record<string, string>>;

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { library, written } from '../../api/built.js';
 import { temporaryDirectory } from '../../cli/binary.js';
-import { library, written } from '../../platform/built.js';
 import { sampled, sized } from '../../size.js';
 
 const here = (name: string) => join(import.meta.dirname, name);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { challengeNamed, scenarioText } from '../../../src/platform/maelstrom/scenario-file.js';
-import { writeDocument } from '../../../src/scenario/text/document.js';
+import { writeDocument } from '../../../src/core/scenario/text/document.js';
+import { challengeNamed, scenarioText } from '../../../src/tools/maelstrom/scenario-file.js';
 import { loadWith } from '../../protocols/programs/fake-program.js';
 import { fieldsOf } from './command-line.js';
 

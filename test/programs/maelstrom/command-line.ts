@@ -1,7 +1,7 @@
 import { createProgram } from '../../../src/cli/program.js';
-import { scenarioText } from '../../../src/platform/maelstrom/scenario-file.js';
-import { type ScenarioFields, translate } from '../../../src/platform/maelstrom/translate.js';
-import { runSeed } from '../../../src/runner/run.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { scenarioText } from '../../../src/tools/maelstrom/scenario-file.js';
+import { type ScenarioFields, translate } from '../../../src/tools/maelstrom/translate.js';
 import { type FakeProgram, loadWith } from '../../protocols/programs/fake-program.js';
 
 /** Parses the flags of `maelstrom test` as the command does, and returns the scenario. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
 import { type FakeProgram, runWith } from '../../protocols/programs/fake-program.js';
 import { loadTest, runTest } from './command-line.js';
 

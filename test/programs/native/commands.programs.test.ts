@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/runner/result.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
+import { library, written } from '../../api/built.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library, written } from '../../platform/built.js';
 import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });

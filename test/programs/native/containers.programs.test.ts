@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { PT_LOAD } from '../../../src/programs/native/abi/constants.js';
 import { ElfHeader, ElfSegment } from '../../../src/programs/native/abi/structs.js';
+import { written } from '../../api/built.js';
 import { binary, temporaryDirectory } from '../../cli/binary.js';
-import { written } from '../../platform/built.js';
 import { compiled, find, isSupported, shell } from './scenarios.js';
 
 const ADDRESSES = `void *map(long size, int flags) { return mmap(0, size, PROT_READ | PROT_WRITE, MAP_ANONYMOUS | flags, -1, 0); }

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { library } from '../../api/built.js';
 import { splitbrain } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });

@@ -1,16 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { userCode } from '../../../src/environment/load-settings.js';
-import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/features/hunt/generate/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
-import { uncheckedWarning } from '../../../src/features/hunt/generate/programs/coverage.js';
-import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { withoutPause } from '../../../src/runner/turns.js';
-import { library } from '../../platform/built.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { userCode } from '../../../src/io/load-settings.js';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/tools/hunt/generate/probe.js';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
+import { uncheckedWarning } from '../../../src/tools/hunt/generate/programs/coverage.js';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
+import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.js';
+import { library } from '../../api/built.js';
 import { load, project } from '../async/simulate.js';
 import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
 

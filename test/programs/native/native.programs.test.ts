@@ -4,8 +4,8 @@ import { chmodSync, existsSync, readdirSync, readFileSync, statfsSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { library, written } from '../../api/built.js';
 import { binary, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library, written } from '../../platform/built.js';
 import { sized } from '../../size.js';
 import { compiled, find, firstFailure, isSupported, replayIn, scenario, shell } from './scenarios.js';
 

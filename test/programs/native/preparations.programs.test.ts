@@ -1,7 +1,7 @@
 import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { userCode } from '../../../src/environment/load-settings.js';
+import { userCode } from '../../../src/io/load-settings.js';
 import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.js';
 import { cachedPreparation } from '../../../src/programs/native/node/preparations.js';
 import { directoryImage } from '../../../src/programs/os/fs/image.js';

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { library } from '../../api/built.js';
 import { splitbrain } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { project } from '../async/simulate.js';
 import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { library } from '../../platform/built.js';
+import { library } from '../../api/built.js';
 import { find, isSupported, replayIn, scenario } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { library } from '../../api/built.js';
 import { temporaryDirectory } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { sized } from '../../size.js';
 import { find, isSupported, replayIn, scenario } from './scenarios.js';
 

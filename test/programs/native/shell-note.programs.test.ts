@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { library } from '../../platform/built.js';
+import { library } from '../../api/built.js';
 import { isSupported, scenario } from './scenarios.js';
 
 it.runIf(isSupported)('names the syntax that makes sh interpret a word', async () => {

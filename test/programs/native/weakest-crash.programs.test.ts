@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { library, written } from '../../platform/built.js';
+import { library, written } from '../../api/built.js';
 import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
 
 /** A server that runs `first` at its first start, and must pass `check` at its second. */

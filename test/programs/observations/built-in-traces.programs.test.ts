@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { RunResult, TraceRow } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
 import { fieldsOf, isKind } from '../../../src/programs/shared/observations/kinds.js';
 import { reportedSafety } from '../../../src/programs/shared/observations/properties.js';
-import type { RunResult, TraceRow } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
 import { project, scenarioOf, simulate } from '../async/simulate.js';
 import { isSupported } from '../native/scenarios.js';
 import { reporting, type Step, violated } from './scripted.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { library } from '../../platform/built.js';
+import { library } from '../../api/built.js';
 import { project, scenarioOf, simulate } from '../async/simulate.js';
 import { isSupported, scenario } from '../native/scenarios.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { RunResult } from '../../../src/core/runner/result.js';
 import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
-import type { RunResult } from '../../../src/runner/result.js';
+import { library } from '../../api/built.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { load, project, scenarioOf, simulate } from '../async/simulate.js';
 import { find, isSupported, scenario, shell } from '../native/scenarios.js';
 import { reporting, type Step, violated } from './scripted.js';

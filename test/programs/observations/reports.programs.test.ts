@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { parseExact } from '../../../src/models/exact-json.js';
-import type { Json } from '../../../src/models/model.js';
+import { parseExact } from '../../../src/core/models/exact-json.js';
+import type { Json } from '../../../src/core/models/model.js';
 import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
 import { readerOf } from '../../../src/programs/shared/observations/values.js';
+import { library } from '../../api/built.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { isSupported } from '../native/scenarios.js';
 import { reportingFile, type Step } from './scripted.js';
 

@@ -1,4 +1,4 @@
-import type { RunResult } from '../../../src/runner/result.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
 import { project, scenarioOf, simulate } from '../async/simulate.js';
 import { scenario } from '../native/scenarios.js';
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { randomStream } from '../../../src/core/sim/random/random.js';
 import { HttpLabeller } from '../../../src/programs/os/net/http-labels.js';
 import { LingeringConnections } from '../../../src/programs/os/net/lingering.js';
 import { addressOf, ipOf, resolveHost } from '../../../src/programs/os/net/names.js';
@@ -7,7 +8,6 @@ import { orphansMessage, type Segment } from '../../../src/programs/os/net/segme
 import { NetStack } from '../../../src/programs/os/net/stack.js';
 import type { Connection } from '../../../src/programs/os/net/tcp.js';
 import { RECEIVE_BUFFER_BYTES } from '../../../src/programs/os/net/tcp-settings.js';
-import { randomStream } from '../../../src/sim/random/random.js';
 import { sized } from '../../size.js';
 
 /** Two stacks with an open connection, on a link that loses, duplicates and reorders segments. */

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { isInPath } from '../../../src/environment/search-path.js';
+import { isInPath } from '../../../src/io/search-path.js';
 import { buildGoPackage, digestOf } from '../../../src/programs/wasm/node/go-build.js';
 import { directoryWith, temporaryDirectory } from '../../cli/binary.js';
 import { damages } from '../../laws/caches/entries.js';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/runner/result.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
+import { library } from '../../api/built.js';
 import { root, splitbrain } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
 import { sampled, sized } from '../../size.js';
 
 const pool = new library.WorkerPool({ size: 1 });

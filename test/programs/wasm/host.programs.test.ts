@@ -3,11 +3,11 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { isInPath } from '../../../src/environment/search-path.js';
-import { readArtifact } from '../../../src/platform/formats/read-artifact.js';
-import type { RunResult } from '../../../src/runner/result.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
+import { isInPath } from '../../../src/io/search-path.js';
+import { readArtifact } from '../../../src/operations/store/formats/read-artifact.js';
+import { library, written } from '../../api/built.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library, written } from '../../platform/built.js';
 import { sized } from '../../size.js';
 
 const probe = join(root, 'test/programs/wasm/probe');

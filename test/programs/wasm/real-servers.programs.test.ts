@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { library } from '../../api/built.js';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
 import { root } from '../../cli/binary.js';
-import { library } from '../../platform/built.js';
-import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
 
 const firstSeeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);

@@ -3,10 +3,10 @@ import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/runner/result.js';
+import type { RunResult } from '../../../src/core/runner/result.js';
+import { library, written } from '../../api/built.js';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { library, written } from '../../platform/built.js';
-import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
 
 const server = join(root, 'test/programs/wasm/server');

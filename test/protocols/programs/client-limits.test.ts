@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ChatterWatch } from '../../../src/jobs/programs/chatter-watch.js';
-import { runOne } from '../../../src/jobs/seeds/run-one.js';
-import { withoutPause } from '../../../src/runner/turns.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { ChatterWatch } from '../../../src/operations/workers/jobs/programs/chatter-watch.js';
+import { runOne } from '../../../src/operations/workers/jobs/seeds/run-one.js';
 import { type Input, loadWith } from './in-process.js';
 
 type Body = NonNullable<Input['body']>;

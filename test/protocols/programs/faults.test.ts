@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/runner/run.js';
+import { runSeed } from '../../../src/core/runner/run.js';
 import { loadWith, type Program } from './in-process.js';
 
 const silent: Program = () => () => [];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/runner/run.js';
-import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
 import { type Input, loadWith, type Program } from './in-process.js';
 
 const run = (program: Program, scenario: object = {}) => runSeed(loadWith(program, scenario).scenarios[0]!, 1).result;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../src/checkers/check-history.js';
-import { register } from '../../../src/models/register.js';
+import { checkHistory } from '../../../src/core/checkers/check-history.js';
+import { register } from '../../../src/core/models/register.js';
+import type { NodeId } from '../../../src/core/sim/message.js';
+import type { Host } from '../../../src/core/sim/node.js';
+import type { HistoryEvent } from '../../../src/core/workloads/history.js';
 import { LinKv } from '../../../src/programs/external/services/lin-kv.js';
 import { LinTso } from '../../../src/programs/external/services/lin-tso.js';
 import { LwwKv } from '../../../src/programs/external/services/lww-kv.js';
 import { SeqKv } from '../../../src/programs/external/services/seq-kv.js';
 import type { Service } from '../../../src/programs/external/services/service.js';
 import type { Body, Passed } from '../../../src/programs/external/words.js';
-import type { NodeId } from '../../../src/sim/message.js';
-import type { Host } from '../../../src/sim/node.js';
-import type { HistoryEvent } from '../../../src/workloads/history.js';
-import { randomOf } from '../../checkers/linearizability/generate.js';
+import { randomOf } from '../../core/checkers/linearizability/generate.js';
 import { FakeHost } from '../fake-host.js';
 
 const NODES = [0, 1, 2] as NodeId[];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseExact, stringifyExact } from '../../../src/models/exact-json.js';
+import { parseExact, stringifyExact } from '../../../src/core/models/exact-json.js';
 import { topologyOf } from '../../../src/programs/external/topologies.js';
 import { type FakeProgram, runWith } from './fake-program.js';
 

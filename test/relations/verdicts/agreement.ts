@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
-import type { Diagnostic } from '../../../src/runner/result.js';
-import { library } from '../../platform/built.js';
-import { sharedWorker, withoutShrinking } from '../../platform/shared-worker.js';
+import type { Diagnostic } from '../../../src/core/runner/result.js';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
+import { library } from '../../api/built.js';
+import { sharedWorker, withoutShrinking } from '../../api/shared-worker.js';
 import { type Cell, filesOf } from './table.js';
 
 /** These checks need more scenarios, because only those with a permanent crash or with final reads exercise them. */

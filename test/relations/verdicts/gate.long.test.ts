@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library, written } from '../../platform/built.js';
+import { library, written } from '../../api/built.js';
 import { type Cell, filesOf } from './table.js';
 
 const pool = new library.WorkerPool({ size: 1 });

@@ -1,19 +1,19 @@
 // A stricter scenario never gets a milder verdict. The rows come from the registry of liveness properties.
 // `agreement.ts` shows that `hunt` and the gate reject what `run` rejects.
 import { describe, expect, it } from 'vitest';
-import { findLiveness } from '../../../src/checkers/liveness/registry.js';
-import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
-import { defineProtocol } from '../../../src/protocols/kit/define.js';
-import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/scenario/index.js';
-import { Node } from '../../../src/sim/node.js';
-import { STOPS, severityOf, WAIVERS } from '../../../src/verdicts/table.js';
+import { findLiveness } from '../../../src/core/checkers/liveness/registry.js';
+import { defineProtocol } from '../../../src/core/protocol/define.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../../src/core/scenario/index.js';
+import { Node } from '../../../src/core/sim/node.js';
+import { STOPS, severityOf, WAIVERS } from '../../../src/core/verdicts/table.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
 import { sized } from '../../size.js';
 import { type Cell, cellsOf, documentsOf } from './table.js';
 

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { livenessProperties } from '../../../src/checkers/liveness/registry.js';
+import { livenessProperties } from '../../../src/core/checkers/liveness/registry.js';
 import { reportedLiveness } from '../../../src/programs/shared/observations/properties.js';
 import { project } from '../../programs/async/simulate.js';
 

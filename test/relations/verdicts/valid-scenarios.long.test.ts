@@ -1,11 +1,11 @@
 // No valid scenario gives an internal error. Short runs and long timeouts leave the most questions to the extra time.
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/scenario/index.js';
-import { Draws } from '../../../src/sim/random/draws.js';
-import { randomStream } from '../../../src/sim/random/random.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../../src/core/scenario/index.js';
+import { Draws } from '../../../src/core/sim/random/draws.js';
+import { randomStream } from '../../../src/core/sim/random/random.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
 import { sized } from '../../size.js';
 
 const SERVING = [

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { Draws } from '../../../src/core/sim/random/draws.js';
+import { randomStream } from '../../../src/core/sim/random/random.js';
 import { withoutRepeats } from '../../../src/report/argument/repeats.js';
 import { gistOf } from '../../../src/report/counterexample/gist.js';
-import { Draws } from '../../../src/sim/random/draws.js';
-import { randomStream } from '../../../src/sim/random/random.js';
 import { reportOfSeed } from './reports.js';
 
 const STALE_READ = `scenario: split-brain

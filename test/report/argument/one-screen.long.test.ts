@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { instant } from '../../../src/core/base/text/quantities.js';
 import { protocols } from '../../../src/protocols/registry.js';
-import { instant } from '../../../src/text/quantities.js';
-import { firstCatch, NOT_CAUGHT } from '../../conformance/first-catch.js';
+import { firstCatch, NOT_CAUGHT } from '../../protocols/conformance/first-catch.js';
 import { sampled, sized } from '../../size.js';
 import { reportOfSeed } from './reports.js';
 

@@ -1,12 +1,12 @@
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
-import { explainJob } from '../../../src/jobs/explain/explain-failure.js';
-import { type Explanation, failureOf } from '../../../src/jobs/explain/failure.js';
-import { subjectOf } from '../../../src/jobs/subject.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
+import { loadScenarios } from '../../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { explainJob } from '../../../src/operations/workers/jobs/explain/explain-failure.js';
+import { type Explanation, failureOf } from '../../../src/operations/workers/jobs/explain/failure.js';
+import { subjectOf } from '../../../src/operations/workers/jobs/subject.js';
 import { defaultReport } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/scenario/index.js';
 
 interface Choice {
   readonly bug?: string;

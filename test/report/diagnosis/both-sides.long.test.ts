@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { loadScenarios } from '../../../src/core/scenario/index.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
 import { diagnose } from '../../../src/report/index.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { loadScenarios } from '../../../src/scenario/index.js';
 import { sampled } from '../../size.js';
 
 /** Returns the rows of a planted bug's failure trace as node and action. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { inspectWindows } from '../../../src/jobs/programs/windows.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { inspectWindows } from '../../../src/operations/workers/jobs/programs/windows.js';
 import { diagnose } from '../../../src/report/index.js';
 import { windowInWords } from '../../../src/report/processes/file-windows.js';
 import { fileWindowsIn } from '../../../src/report/processes/find-windows.js';
-import { withoutPause } from '../../../src/runner/turns.js';
 import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
 
 /** Replaces a file in two steps, and refuses to start between them. */

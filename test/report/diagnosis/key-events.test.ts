@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { TraceRow } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
 import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { keyEventsBetween } from '../../../src/report/index.js';
-import type { TraceRow } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { scenariosOf } from '../../runner/scenario-of.js';
+import { scenariosOf } from '../../core/runner/scenario-of.js';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {
   return { timeUs, node, kind, ...fields };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/result.js';
 import { spaceTime } from '../../../src/report/diagnosis/space-time.js';
 import { diagnose, plainPainter } from '../../../src/report/index.js';
 import { widthOf } from '../../../src/report/terminal/text.js';
-import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
 import { twoLeaders, twoLeadersTrace } from '../fixtures.js';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/jobs/default-registry.js';
-import { findDependence } from '../../../src/jobs/shrink/decisive.js';
-import { defineProtocol } from '../../../src/protocols/kit/define.js';
-import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
+import { defineProtocol } from '../../../src/core/protocol/define.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
+import type { TraceRow } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { withoutPause } from '../../../src/core/runner/turns.js';
+import { documentOf, loadScenarios } from '../../../src/core/scenario/index.js';
+import type { NodeId } from '../../../src/core/sim/message.js';
+import { Node } from '../../../src/core/sim/node.js';
+import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { findDependence } from '../../../src/operations/workers/jobs/shrink/decisive.js';
 import { contentOf } from '../../../src/report/counterexample/message-fields.js';
 import { stallStartOf } from '../../../src/report/diagnosis/stall-start.js';
 import { violationBlocks } from '../../../src/report/failure.js';
 import { diagnose, formatTimeline } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { stack } from '../../../src/report/terminal/text.js';
-import type { TraceRow } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { withoutPause } from '../../../src/runner/turns.js';
-import { documentOf, loadScenarios } from '../../../src/scenario/index.js';
-import type { NodeId } from '../../../src/sim/message.js';
-import { Node } from '../../../src/sim/node.js';
-import { hardCase } from '../../runner/scenario-of.js';
+import { hardCase } from '../../core/runner/scenario-of.js';
 
 /** Returns the explanation of the first violation in seed 1. */
 function explain(text: string, protocol?: ProtocolDefinition): string {

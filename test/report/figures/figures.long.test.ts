@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { SteppedRun } from '../../../src/core/runner/stepped-run.js';
 import { figuresOf } from '../../../src/report/figures/figures.js';
 import { logStateOf } from '../../../src/report/figures/log-state.js';
 import { logsAsText } from '../../../src/report/figures/log-text.js';
 import { keyMoments } from '../../../src/report/narration/summary.js';
-import { SteppedRun } from '../../../src/runner/stepped-run.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { example, recorded, scenarioOf } from './runs.js';
 

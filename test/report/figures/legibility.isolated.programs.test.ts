@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { figuresOf } from '../../../src/report/figures/figures.js';
-import { blankPage, missing } from '../../page/browser.js';
+import { blankPage, missing } from '../../web/browser.js';
 import { example, recorded } from './runs.js';
 
 /** Lists the texts that the browser draws too small, outside the slide, or under a later text or shape. */

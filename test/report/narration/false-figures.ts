@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../../src/runner/result.js';
+import type { TraceRow } from '../../../src/core/runner/result.js';
 import { type Facts, isDuration } from './facts.js';
 
 /** Reports round their figures to three digits. */

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../../src/runner/result.js';
-import { transactionName } from '../../../src/text/transaction-name.js';
+import { transactionName } from '../../../src/core/base/text/transaction-name.js';
+import type { TraceRow } from '../../../src/core/runner/result.js';
 import { ballotOf, type Facts, isDuration } from './facts.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: the claims read the messages and states of five protocols

@@ -1,6 +1,6 @@
+import { transactionName } from '../../../src/core/base/text/transaction-name.js';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/result.js';
 import type { TimelineRow } from '../../../src/report/counterexample/timeline.js';
-import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
-import { transactionName } from '../../../src/text/transaction-name.js';
 import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.js';
 import { namesEpoch, namesVoters } from './false-captions.js';
 

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../../src/runner/result.js';
-import { transactionName } from '../../../src/text/transaction-name.js';
+import { transactionName } from '../../../src/core/base/text/transaction-name.js';
+import type { TraceRow } from '../../../src/core/runner/result.js';
 import { ballotOf, isDuration } from './facts.js';
 import type { Claim, Place } from './false-captions.js';
 

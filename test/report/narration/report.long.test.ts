@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { faults } from '../../../src/faults/registry.js';
-import { scenarioOf, seedOf } from '../../../src/features/lessons/witness.js';
+import { faults } from '../../../src/core/faults/registry.js';
+import type { RunViolation } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
 import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { diagnose } from '../../../src/report/diagnosis/index.js';
 import { violationBlocks } from '../../../src/report/failure.js';
 import { defaultReport, plainPainter } from '../../../src/report/index.js';
-import type { RunViolation } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
+import { scenarioOf, seedOf } from '../../../src/tools/lessons/witness.js';
 import { sized } from '../../size.js';
 import { Facts } from './facts.js';
 import { CLAIMS, checkReport } from './false-figures.js';

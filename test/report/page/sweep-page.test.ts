@@ -1,13 +1,13 @@
 // The HTML report shows the terminal's figures and counterexample, and keeps a sweep's failure apart from a seed's.
 import { describe, expect, it } from 'vitest';
+import type { ScenarioResult } from '../../../src/core/runner/result.js';
+import { runSeed } from '../../../src/core/runner/run.js';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
 import type { FailureDetail } from '../../../src/report/failure.js';
 import { defaultReport, plainPainter } from '../../../src/report/index.js';
 import { sweepPage } from '../../../src/report/page/sweep-page.js';
 import type { ReportContext } from '../../../src/report/reporters/reporter.js';
-import type { ScenarioResult } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
-import { Sweep } from '../../../src/runner/sweep/sweep.js';
-import { scenariosOf } from '../../runner/scenario-of.js';
+import { scenariosOf } from '../../core/runner/scenario-of.js';
 import { reportOfSeed } from '../argument/reports.js';
 
 const SEEDS = [1, 2, 3];

@@ -1,5 +1,5 @@
-import { progressAt } from '../../../src/picture/tracks.js';
-import { NOT_SYNCED_LEGEND } from '../../../src/protocols/kit/picture-labels.js';
+import { NOT_SYNCED_LEGEND } from '../../../src/core/protocol/picture-labels.js';
+import { progressAt } from '../../../src/report/player/tracks.js';
 import { type Actor, type Animation, valueAt } from '../../animation.js';
 
 /** The three fills of a replicated entry, and what each of them means. */

@@ -1,4 +1,4 @@
-import { instant } from '../../../src/text/quantities.js';
+import { instant } from '../../../src/core/base/text/quantities.js';
 import type { Animation } from '../../animation.js';
 import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.js';
 import { drawBandLabels, drawSpans, spansOf } from './bands.js';

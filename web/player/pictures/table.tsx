@@ -1,6 +1,6 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
+import type { ClusterPicture, PictureText } from '../../../src/core/protocol/picture.js';
 import { type Animation, valueAt } from '../../animation.js';
 import { animation, type Moment, moment } from '../state.js';
 import { colourOf, textColour, theme } from './theme.js';

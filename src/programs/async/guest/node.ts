@@ -1,5 +1,5 @@
-import { canonicalText } from '../../../models/json.js';
-import type { KeyWrite } from '../../../sim/disk/key-write.js';
+import { canonicalText } from '../../../core/models/json.js';
+import type { KeyWrite } from '../../../core/sim/disk/key-write.js';
 import { copyToKernel, copyToProgram } from '../../os/data.js';
 import type { Envelope, Port } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';

@@ -2,7 +2,7 @@
 import type { EventEmitter } from 'node:events';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import type { AwaitedResponse } from '../../../sim/process/programs.js';
+import type { AwaitedResponse } from '../../../core/sim/process/programs.js';
 import type { ProgramInfo } from '../port.js';
 import { callerOf } from './context.js';
 import { isOwnCall, ownPlaceOf } from './failure.js';

@@ -3,7 +3,7 @@
 // an enum is an ordinary object, as it is in Node.
 import { resolve } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { inlineMapOf } from '../../../environment/compile/error-places.js';
+import { inlineMapOf } from '../../../io/compile/error-places.js';
 import { applyEdits, type Edit, lineBreaksIn } from './edits.js';
 import { NO_DECLARATOR } from './idioms.js';
 

@@ -1,7 +1,7 @@
 import module from 'node:module';
 import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
-import { loadWalker } from '../../../environment/build-tools.js';
+import { loadWalker } from '../../../io/build-tools.js';
 import { Bindings, hasFallback, nameOf, parse } from './bindings.js';
 import { type Edit, insertion, lineBreaksIn } from './edits.js';
 import { isSimulated } from './modules.js';

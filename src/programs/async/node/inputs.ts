@@ -1,7 +1,7 @@
 // What the runs of async programs depend on, so that a cached result is used only while it is valid.
 import { createHash } from 'node:crypto';
-import type { ProbeInputs } from '../../../environment/probe-results.js';
-import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
+import type { AsyncPrograms } from '../../../core/protocol/definition.js';
+import type { ProbeInputs } from '../../../io/probe-results.js';
 import type { LinkedPrograms } from '../define.js';
 import type { Project } from '../port.js';
 import { runtimeCode } from './realms.js';

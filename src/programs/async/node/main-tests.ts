@@ -1,7 +1,7 @@
 // TypeScript with an `export` is often compiled to CommonJS, and may therefore test `require.main === module`. The
 // bundler gives such a file no `module`, so the test is decided here.
 import type { AnyNode, Program } from 'acorn';
-import { loadWalker } from '../../../environment/build-tools.js';
+import { loadWalker } from '../../../io/build-tools.js';
 import { hasFallback, nameOf } from './bindings.js';
 import { lineBreaksIn } from './edits.js';
 import { parseFile } from './idioms.js';

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join } from 'node:path';
-import { readCached, writeCached } from '../../../environment/cache.js';
-import { CustomProtocolError } from '../../../environment/custom-protocol-error.js';
-import { skipWebAssemblyOptimisation } from '../../../environment/engine.js';
+import { readCached, writeCached } from '../../../io/cache.js';
+import { CustomProtocolError } from '../../../io/custom-protocol-error.js';
+import { skipWebAssemblyOptimisation } from '../../../io/engine.js';
 import type { Database } from '../port.js';
 import { SESSION_NOTICE } from '../postgres-options.js';
 import { type Emscripten, snapshotOf } from './postgres-snapshot.js';

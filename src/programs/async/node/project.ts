@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
-import { forwardSlashes } from '../../../environment/files.js';
+import { forwardSlashes } from '../../../io/files.js';
 import { FILE_LIMITS } from '../../os/fs/limits.js';
 import { NotSimulatedError } from '../../shared/errors.js';
 import { APP, isInProject } from '../node-files.js';

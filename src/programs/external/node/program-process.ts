@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { seconds } from '../../../text/quantities.js';
+import { seconds } from '../../../core/base/text/quantities.js';
 import { causeOfEnding } from '../../shared/causes.js';
 import { ProgramError } from '../../shared/errors.js';
 import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../shared/stderr.js';

@@ -1,9 +1,9 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
-import { isInPath } from '../../../environment/search-path.js';
-import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import type { Programs } from '../../../scenario/registry.js';
+import type { GoBuild, ProtocolDefinition } from '../../../core/protocol/definition.js';
+import type { Programs } from '../../../core/scenario/registry.js';
+import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.js';
+import { isInPath } from '../../../io/search-path.js';
 import { Servers } from '../../servers/node/servers.js';
 import { registerBinaries } from '../../shared/binaries.js';
 import { ProgramError } from '../../shared/errors.js';

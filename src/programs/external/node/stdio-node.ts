@@ -1,13 +1,13 @@
 import { randomInt } from 'node:crypto';
 import { createInterface } from 'node:readline';
-import type { Reply, Request } from '../../../models/client.js';
-import type { Model } from '../../../models/model.js';
-import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import { NodeDisk } from '../../../sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../sim/message.js';
-import type { Handler, Host, Process } from '../../../sim/node.js';
-import type { Program } from '../../../sim/node-plan.js';
-import { Signatures, type Signed } from '../../../sim/signatures.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { Model } from '../../../core/models/model.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
+import { NodeDisk } from '../../../core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../core/sim/message.js';
+import type { Handler, Host, Process } from '../../../core/sim/node.js';
+import type { Program } from '../../../core/sim/node-plan.js';
+import { Signatures, type Signed } from '../../../core/sim/signatures.js';
 import { type Body, Language } from '../words.js';
 
 /** A client request that one node forwards to another, because Maelstrom clients do not follow redirects. */

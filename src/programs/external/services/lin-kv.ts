@@ -1,4 +1,4 @@
-import type { Json } from '../../../models/model.js';
+import type { Json } from '../../../core/models/model.js';
 import type { Body } from '../words.js';
 import { Service } from './service.js';
 import { keyOf, outcomeOf } from './values.js';

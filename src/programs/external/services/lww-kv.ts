@@ -1,5 +1,5 @@
-import type { Json } from '../../../models/model.js';
-import type { Microseconds } from '../../../sim/message.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import type { Body } from '../words.js';
 import { Service } from './service.js';
 import { keyOf, outcomeOf } from './values.js';

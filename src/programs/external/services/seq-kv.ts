@@ -1,6 +1,6 @@
-import { equalJson } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import { equalJson } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Body } from '../words.js';
 import { Service } from './service.js';
 import { keyOf, outcomeOf } from './values.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
 import type { Body, Passed } from '../words.js';
 
 /** A Maelstrom error code (doc/protocol.md). */

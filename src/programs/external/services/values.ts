@@ -1,5 +1,5 @@
-import { canonicalText, equalJson } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
+import { canonicalText, equalJson } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
 import type { Body } from '../words.js';
 import { errorOf } from './service.js';
 

@@ -1,4 +1,4 @@
-import { hashOf } from '../../../sim/hash.js';
+import { hashOf } from '../../../core/sim/hash.js';
 import type { Inode } from '../../os/fs/inodes.js';
 import * as C from '../abi/constants.js';
 import type { Description } from '../descriptions/description.js';

@@ -3,7 +3,7 @@
  * the installed software. In the working directory, the scenario's own files come last.
  */
 
-import { hashOf } from '../../../sim/hash.js';
+import { hashOf } from '../../../core/sim/hash.js';
 import { WORKING_DIRECTORY } from '../../os/fs/image.js';
 import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';

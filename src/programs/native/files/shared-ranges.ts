@@ -1,4 +1,4 @@
-import { assert } from '../../../internal-errors/assert.js';
+import { assert } from '../../../core/base/assert.js';
 import { type Description, release, retain } from '../../os/descriptors.js';
 import { PAGE_BYTES } from '../../os/fs/image.js';
 import type { RegularFile } from '../../os/fs/inodes.js';

@@ -1,6 +1,6 @@
 /** The work that the kernel does for a process after the call that requested it has returned. */
 
-import { drawOne } from '../../../sim/random/random.js';
+import { drawOne } from '../../../core/sim/random/random.js';
 import type { FileNode } from '../files/nodes.js';
 import type { Kernel } from './kernel.js';
 import { NEVER, type Timer } from './scheduler.js';

@@ -1,4 +1,4 @@
-import { assert } from '../../../internal-errors/assert.js';
+import { assert } from '../../../core/base/assert.js';
 import * as C from '../abi/constants.js';
 import { RobustListHead } from '../abi/structs.js';
 import { attempt } from '../errno.js';

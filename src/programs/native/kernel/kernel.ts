@@ -1,5 +1,5 @@
-import { rethrowIfInternal } from '../../../internal-errors/assert.js';
-import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import { rethrowIfInternal } from '../../../core/base/assert.js';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
 import { LimitExceeded } from '../../os/errno.js';
 import type { Storage } from '../../os/fs/storage.js';
 import type { Sockets } from '../../os/net/sockets.js';

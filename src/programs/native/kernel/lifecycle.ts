@@ -1,6 +1,6 @@
 /** The end of threads and processes. */
 
-import { assert } from '../../../internal-errors/assert.js';
+import { assert } from '../../../core/base/assert.js';
 import * as C from '../abi/constants.js';
 import { CONTINUED, exitCodeOf, fatalSignalOf, isStop } from '../abi/wait-status.js';
 import { attempt } from '../errno.js';

@@ -3,8 +3,8 @@
  * it polls the clock, or in a busy loop.
  */
 
-import { assert } from '../../../internal-errors/assert.js';
-import { drawIndex, drawOne, type RandomStream } from '../../../sim/random/random.js';
+import { assert } from '../../../core/base/assert.js';
+import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.js';
 import { release, retain } from '../../os/descriptors.js';
 import type { Description } from '../descriptions/description.js';
 import { attempt } from '../errno.js';

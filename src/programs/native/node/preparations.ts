@@ -4,10 +4,10 @@
  */
 import { release } from 'node:os';
 import { deserialize, serialize } from 'node:v8';
-import { buildIdentity } from '../../../environment/build-identity.js';
-import { readCached, writeCached } from '../../../environment/cache.js';
-import { userCode } from '../../../environment/load-settings.js';
-import { printable } from '../../../text/display.js';
+import { printable } from '../../../core/base/text/display.js';
+import { buildIdentity } from '../../../io/build-identity.js';
+import { readCached, writeCached } from '../../../io/cache.js';
+import { userCode } from '../../../io/load-settings.js';
 import { type DirectoryImage, type Image, PAGE_BYTES } from '../../os/fs/image.js';
 import type { Prepared } from '../../servers/preparation.js';
 import { type InstalledSoftware, type Observations, processorModel } from './installed-software.js';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { hashOf } from '../../../environment/build-identity.js';
-import { withHome, withoutHome } from '../../../environment/home.js';
+import { hashOf } from '../../../io/build-identity.js';
+import { withHome, withoutHome } from '../../../io/home.js';
 import type { NativeRecord } from '../../shared/binaries.js';
 
 /** Programs see the project and what splitbrain has built at these paths on every machine. */

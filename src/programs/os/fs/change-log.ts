@@ -1,7 +1,7 @@
-import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
-import type { DiskDevice } from '../../../sim/disk/file-store.js';
-import type { StoredHandle } from '../../../sim/disk/journal.js';
-import { drawIndex } from '../../../sim/random/random.js';
+import { FILES, type FileRecord } from '../../../core/sim/disk/file-record.js';
+import type { DiskDevice } from '../../../core/sim/disk/file-store.js';
+import type { StoredHandle } from '../../../core/sim/disk/journal.js';
+import { drawIndex } from '../../../core/sim/random/random.js';
 import { LimitExceeded } from '../errno.js';
 import type { Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';

@@ -1,6 +1,6 @@
-import type { Corruption, DiskDamage } from '../../../sim/disk/disk-health.js';
-import { matchesPath } from '../../../sim/disk/path-pattern.js';
-import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import type { Corruption, DiskDamage } from '../../../core/sim/disk/disk-health.js';
+import { matchesPath } from '../../../core/sim/disk/path-pattern.js';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
 import type { ChangeLog } from './change-log.js';
 import type { ByteRange } from './file-crash.js';
 import type { RegularFile } from './inodes.js';

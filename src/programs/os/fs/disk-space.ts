@@ -1,5 +1,5 @@
 /** Counts the space of the files that a node has changed. Names, and files that it only reads, take none. */
-import { assert } from '../../../internal-errors/assert.js';
+import { assert } from '../../../core/base/assert.js';
 import { LimitExceeded } from '../errno.js';
 import type { Inode, RegularFile } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';

@@ -3,10 +3,10 @@
  * needed to undo it, so a crash costs time in proportion to these changes only.
  */
 
-import { assert } from '../../../internal-errors/assert.js';
-import type { FilePart } from '../../../sim/disk/file-record.js';
-import type { UndoneChange } from '../../../sim/disk/file-store.js';
-import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import { assert } from '../../../core/base/assert.js';
+import type { FilePart } from '../../../core/sim/disk/file-record.js';
+import type { UndoneChange } from '../../../core/sim/disk/file-store.js';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
 import { FailedPages } from './failed-pages.js';
 import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.js';
 import type { Directory, Inode, RegularFile, Restore } from './inodes.js';

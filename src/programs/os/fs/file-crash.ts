@@ -3,8 +3,8 @@
  * block independently gets one of the contents that it has had.
  */
 
-import { assert } from '../../../internal-errors/assert.js';
-import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import { assert } from '../../../core/base/assert.js';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
 import type { Step, Transaction } from './durability.js';
 import { PAGE_BYTES } from './image.js';
 import type { RegularFile } from './inodes.js';

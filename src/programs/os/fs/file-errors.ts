@@ -1,6 +1,6 @@
-import { endErrors, type FileFault } from '../../../sim/disk/disk-health.js';
-import type { DiskDevice } from '../../../sim/disk/file-store.js';
-import { matchesPath } from '../../../sim/disk/path-pattern.js';
+import { endErrors, type FileFault } from '../../../core/sim/disk/disk-health.js';
+import type { DiskDevice } from '../../../core/sim/disk/file-store.js';
+import { matchesPath } from '../../../core/sim/disk/path-pattern.js';
 import { fail } from '../errno.js';
 import type { ChangeLog } from './change-log.js';
 import type { Inode, RegularFile } from './inodes.js';

@@ -1,4 +1,4 @@
-import { hashText } from '../../../sim/hash.js';
+import { hashText } from '../../../core/sim/hash.js';
 import { textOf } from '../data.js';
 import { PAGE_BYTES } from './image.js';
 import type { Directory, Inode, RegularFile } from './inodes.js';

@@ -1,5 +1,5 @@
-import type { Message, Microseconds } from '../../../sim/message.js';
-import type { ResetNotice } from '../../../sim/node.js';
+import type { Message, Microseconds } from '../../../core/sim/message.js';
+import type { ResetNotice } from '../../../core/sim/node.js';
 import { copyToKernel, copyToProgram } from '../data.js';
 import { fail } from '../errno.js';
 import type { BlockingSync } from './blocked-writes.js';

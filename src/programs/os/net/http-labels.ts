@@ -1,4 +1,4 @@
-import { isInterim, parseStatusLine, requestLineAtStart } from '../../../text/http-lines.js';
+import { isInterim, parseStatusLine, requestLineAtStart } from '../../../core/base/text/http-lines.js';
 import type { Labeller } from './tcp-interfaces.js';
 
 /** How much of a segment is searched for the start of a message and of its body. */

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { type Address, overlap } from './names.js';
 
 /** TCP_TIMEWAIT_LEN, and also the default of tcp_fin_timeout, which ends FIN_WAIT2 for a closed socket. */

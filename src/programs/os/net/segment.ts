@@ -1,5 +1,5 @@
-import type { Message, NodeId } from '../../../sim/message.js';
-import type { OrphanedSockets } from '../../../sim/process/operating-system.js';
+import type { Message, NodeId } from '../../../core/sim/message.js';
+import type { OrphanedSockets } from '../../../core/sim/process/operating-system.js';
 import { copyToKernel } from '../data.js';
 
 /** The largest payload of a UDP datagram over IPv4. */

@@ -1,5 +1,5 @@
 /** Non-blocking BSD sockets. Operations report errors by throwing a SystemError. */
-import { assert } from '../../../internal-errors/assert.js';
+import { assert } from '../../../core/base/assert.js';
 import type { Description } from '../descriptors.js';
 import { type ErrorCode, fail } from '../errno.js';
 import type { Endpoint } from './endpoint.js';

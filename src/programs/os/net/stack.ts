@@ -1,5 +1,5 @@
-import type { Message, Microseconds } from '../../../sim/message.js';
-import type { SystemTimer } from '../../../sim/process/operating-system.js';
+import type { Message, Microseconds } from '../../../core/sim/message.js';
+import type { SystemTimer } from '../../../core/sim/process/operating-system.js';
 import { Endpoint, type NetProgram } from './endpoint.js';
 import type { LingeringConnections, Reuse } from './lingering.js';
 import { type Address, ipOf, LOOPBACK_IP } from './names.js';

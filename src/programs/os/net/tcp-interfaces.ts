@@ -1,5 +1,5 @@
 /** How a TCP connection talks to the application above it and to the stack below it. */
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import type { BlockingSync } from './blocked-writes.js';
 import type { Occupation } from './lingering.js';
 import type { Segment } from './segment.js';

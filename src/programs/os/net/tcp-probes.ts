@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import type { ConnectionOwner } from './tcp-interfaces.js';
 import { DATA_RETRIES, doubled, type KeepAlive } from './tcp-settings.js';
 

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { copyToProgram, prefixOf } from '../data.js';
 import { type BlockedWrite, withoutBlockedWrites } from './blocked-writes.js';
 import { ByteQueue } from './byte-queue.js';

@@ -3,14 +3,14 @@
  * and of `assert/assert.go` in the Go SDK 0.9.0.
  */
 
-import { builtIn, type PropertyContext, type PropertyDefinition } from '../../../checkers/property.js';
-import type { Fields } from '../../../histories/fields.js';
-import { stringifyExact } from '../../../models/exact-json.js';
-import { isRecord } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import type { Listener } from '../../../sim/listening/listener.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
+import { builtIn, type PropertyContext, type PropertyDefinition } from '../../../core/checkers/property.js';
+import type { Fields } from '../../../core/histories/fields.js';
+import { stringifyExact } from '../../../core/models/exact-json.js';
+import { isRecord } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Listener } from '../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
 import { READY, type ServerOptions } from '../options.js';
 import { MalformedLine } from './lines.js';
 

@@ -1,10 +1,10 @@
 /** The file to which a program appends JSON lines: its client operations, its observations, and the records of Antithesis's SDKs. */
 
-import type { Fields } from '../../../histories/fields.js';
-import { parseExact } from '../../../models/exact-json.js';
-import { isRecord } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import type { Host } from '../../../sim/node.js';
+import type { Fields } from '../../../core/histories/fields.js';
+import { parseExact } from '../../../core/models/exact-json.js';
+import { isRecord } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Host } from '../../../core/sim/node.js';
 import { directoryImage, fileImage } from '../../os/fs/image.js';
 import type { Directory, RegularFile } from '../../os/fs/inodes.js';
 import type { Storage } from '../../os/fs/storage.js';

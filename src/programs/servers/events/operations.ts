@@ -1,9 +1,9 @@
-import type { Fields } from '../../../histories/fields.js';
-import { isPair, namesOf } from '../../../histories/model/operation-events.js';
-import { eventTypes, isNemesis } from '../../../histories/parsed-event.js';
-import { stringifyExact } from '../../../models/exact-json.js';
-import type { Json, Model } from '../../../models/model.js';
-import type { OperationReporter } from '../../../sim/process/reported-operations.js';
+import type { Fields } from '../../../core/histories/fields.js';
+import { isPair, namesOf } from '../../../core/histories/operation-events.js';
+import { eventTypes, isNemesis } from '../../../core/histories/parsed-event.js';
+import { stringifyExact } from '../../../core/models/exact-json.js';
+import type { Json, Model } from '../../../core/models/model.js';
+import type { OperationReporter } from '../../../core/sim/process/reported-operations.js';
 import { MalformedLine } from './lines.js';
 
 const EXAMPLE = '{"process":0,"type":"invoke","f":"write","key":"x","value":1}';

@@ -1,7 +1,7 @@
 // What the runs of a protocol's programs depend on, so that a cached probe is used only while it is valid.
 import { release } from 'node:os';
-import type { ProbeInputs } from '../../../environment/probe-results.js';
-import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
+import type { ProbeInputs } from '../../../io/probe-results.js';
 import { ProgramInputs, programsByNode } from '../../async/node/inputs.js';
 import {
   type InstalledSoftware,

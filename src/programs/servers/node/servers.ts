@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { CustomProtocolError } from '../../../environment/custom-protocol-error.js';
-import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
-import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../../core/protocol/definition.js';
+import { CustomProtocolError } from '../../../io/custom-protocol-error.js';
+import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.js';
 import { defineAsync, sourceWithoutFile } from '../../async/define.js';
 import { programsByNode } from '../../async/node/inputs.js';
 import { readDirectoryImage } from '../../native/node/directory-image.js';
@@ -215,7 +215,7 @@ export class Servers implements ServerSupport {
     if (this.firstNative !== null) await this.linkNative(this.firstNative);
     for (const [program, { files }] of this.programs) {
       const { linkPrograms } = await import('../../async/node/load.js');
-      const { localModules } = await import('../../../environment/imports.js');
+      const { localModules } = await import('../../../io/imports.js');
       await linkPrograms(files, scenario);
       // The hash covers only the user's sources, so that it stays the same when splitbrain's own modules change.
       const modules = await localModules(resolve(this.directory, program));

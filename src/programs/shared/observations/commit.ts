@@ -1,9 +1,10 @@
 // The properties of atomic commit take their facts from the built-in protocols' logs and messages. Here, programs supply them.
 
-import type { Decided } from '../../../checkers/atomic-commit.js';
-import { areInTouch } from '../../../checkers/liveness/in-touch.js';
-import type { Window, WindowOutcome } from '../../../checkers/liveness/monitor.js';
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import type { Decided } from '../../../core/checkers/atomic-commit.js';
+import { areInTouch } from '../../../core/checkers/liveness/in-touch.js';
+import type { Window, WindowOutcome } from '../../../core/checkers/liveness/monitor.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Vote } from '../../../protocols/commit/shared/messages.js';
 import type { OfTransaction } from '../../../protocols/commit/shared/observations.js';
 import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.js';
@@ -12,7 +13,6 @@ import { commitValidity } from '../../../protocols/commit/shared/properties/comm
 import { Ledger } from '../../../protocols/commit/shared/properties/ledger.js';
 import { stability } from '../../../protocols/commit/shared/properties/stability.js';
 import { type Doubt, Termination } from '../../../protocols/commit/shared/properties/termination.js';
-import type { NodeId } from '../../../sim/message.js';
 import { isReported } from './kinds.js';
 import { whenReported } from './per-group.js';
 

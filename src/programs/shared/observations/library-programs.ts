@@ -1,8 +1,8 @@
 // Async and external programs report through a `node` library, whose `becomes` and `applied` promise less than `report`.
-import { electionSafety } from '../../../checkers/election-safety.js';
-import type { Window } from '../../../checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../checkers/liveness/property.js';
-import { builtIn } from '../../../checkers/property.js';
+import { electionSafety } from '../../../core/checkers/election-safety.js';
+import type { Window } from '../../../core/checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../core/checkers/liveness/property.js';
+import { builtIn } from '../../../core/checkers/property.js';
 import { isReported, KIND_NAMES } from './kinds.js';
 import { electionSafetyOf, reportedLiveness, reportedSafety } from './properties.js';
 

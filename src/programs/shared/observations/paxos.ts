@@ -1,6 +1,8 @@
 // The invariants of Paxos take their facts from the built-in protocols' disks and messages. Here, programs supply them.
 
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Ballot, compareBallots } from '../../../protocols/consensus/shared/ballot.js';
 import { agreement } from '../../../protocols/consensus/shared/properties/agreement.js';
 import { learnOnlyChosen } from '../../../protocols/consensus/shared/properties/learn-only-chosen.js';
@@ -11,8 +13,6 @@ import { ProposalIsSafe, proposalIsSafe } from '../../../protocols/consensus/sha
 import { Validity, validity } from '../../../protocols/consensus/shared/properties/validity.js';
 import { type CastVote, VotesCast } from '../../../protocols/consensus/shared/properties/votes-cast.js';
 import type { Vote } from '../../../protocols/consensus/shared/vote.js';
-import { majorityOf } from '../../../protocols/kit/quorum.js';
-import type { NodeId } from '../../../sim/message.js';
 import type { Needs } from './kinds.js';
 import { whenReported } from './per-group.js';
 

@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import { areMet } from '../../../checkers/property.js';
-import { type Listener, listenerMethod } from '../../../sim/listening/listener.js';
-import type { Observation } from '../../../sim/listening/observation.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
+import { areMet } from '../../../core/checkers/property.js';
+import { type Listener, listenerMethod } from '../../../core/sim/listening/listener.js';
+import type { Observation } from '../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { GROUP_ROLE, howToReport, isReported, type Kind, type Needs } from './kinds.js';
 
 type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;

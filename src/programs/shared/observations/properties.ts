@@ -1,17 +1,17 @@
 // The built-in properties that apply to programs, each with the observations that it needs.
 
-import { electionSafety } from '../../../checkers/election-safety.js';
-import { AppliedEverywhere } from '../../../checkers/liveness/applied-everywhere.js';
-import { converged } from '../../../checkers/liveness/converged.js';
-import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
-import type { LivenessProperty } from '../../../checkers/liveness/property.js';
-import { amongDetectors } from '../../../checkers/liveness/reported-suspicions.js';
-import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { oneVotePerTerm } from '../../../checkers/one-vote-per-term.js';
-import { builtIn, type PropertyDefinition } from '../../../checkers/property.js';
-import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
+import { electionSafety } from '../../../core/checkers/election-safety.js';
+import { AppliedEverywhere } from '../../../core/checkers/liveness/applied-everywhere.js';
+import { converged } from '../../../core/checkers/liveness/converged.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
+import type { LivenessProperty } from '../../../core/checkers/liveness/property.js';
+import { amongDetectors } from '../../../core/checkers/liveness/reported-suspicions.js';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
+import { oneVotePerTerm } from '../../../core/checkers/one-vote-per-term.js';
+import { builtIn, type PropertyDefinition } from '../../../core/checkers/property.js';
+import { stateMachineSafety } from '../../../core/checkers/state-machine-safety.js';
+import type { Observations } from '../../../core/sim/listening/observation.js';
 import { blockingTermination } from '../../../protocols/commit/shared/properties/termination.js';
-import type { Observations } from '../../../sim/listening/observation.js';
 import { commitProperties, ReportedTermination } from './commit.js';
 import { GROUP_ROLE, howToReport, type Needs } from './kinds.js';
 import { paxosProperties } from './paxos.js';

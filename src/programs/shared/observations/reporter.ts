@@ -1,7 +1,7 @@
-import type { Fields } from '../../../histories/fields.js';
-import type { Observation } from '../../../sim/listening/observation.js';
-import type { Host } from '../../../sim/node.js';
-import { nearest } from '../../../text/nearest.js';
+import { nearest } from '../../../core/base/text/nearest.js';
+import type { Fields } from '../../../core/histories/fields.js';
+import type { Observation } from '../../../core/sim/listening/observation.js';
+import type { Host } from '../../../core/sim/node.js';
 import { exampleOf, fieldsOf, GROUP_ROLE, isKind, KIND_NAMES, type Kind, problemWithFields } from './kinds.js';
 import { readerOf } from './values.js';
 

@@ -1,9 +1,9 @@
 // Reads the fields of an observation. A log has only text, so every type also has a form as a string.
-import { stringifyExact, withPlainIntegers } from '../../../models/exact-json.js';
-import { canonicalText, isRecord } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
+import { stringifyExact, withPlainIntegers } from '../../../core/models/exact-json.js';
+import { canonicalText, isRecord } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Ballot } from '../../../protocols/consensus/shared/ballot.js';
-import type { NodeId } from '../../../sim/message.js';
 import { addressOf } from '../../os/net/names.js';
 import type { FieldType } from './kinds.js';
 

@@ -1,7 +1,7 @@
 /** Converts environment variables and command-line flags, which presets accept too, to a YAML configuration file. */
 
-import { parseConfig } from '../../../environment/product-config.js';
-import { checkStartScript } from '../../../environment/start-script.js';
+import { parseConfig } from '../../../io/product-config.js';
+import { checkStartScript } from '../../../io/start-script.js';
 import type { ConfigDefinition } from '../definition.js';
 import { matchesKey } from '../key-patterns.js';
 

@@ -1,13 +1,13 @@
 /** Finds and reads the folders of systems. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../../../environment/package-root.js';
-import { readText } from '../../../environment/text-file.js';
-import { UsageError } from '../../../options/usage-error.js';
-import { sentences } from '../../../scenario/text/frame.js';
-import { Problems } from '../../../scenario/text/problem.js';
-import { sourceOf } from '../../../scenario/text/tree.js';
-import { parseYaml } from '../../../scenario/text/yaml.js';
+import { UsageError } from '../../../core/options/usage-error.js';
+import { sentences } from '../../../core/scenario/text/frame.js';
+import { Problems } from '../../../core/scenario/text/problem.js';
+import { sourceOf } from '../../../core/scenario/text/tree.js';
+import { parseYaml } from '../../../core/scenario/text/yaml.js';
+import { packageRoot } from '../../../io/package-root.js';
+import { readText } from '../../../io/text-file.js';
 import { readSystem, type SystemDefinition } from '../definition.js';
 
 export const SYSTEM_FILE = 'system.yaml';

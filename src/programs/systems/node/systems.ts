@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { readProperties } from '../../../environment/properties-file.js';
-import { readText } from '../../../environment/text-file.js';
-import { UsageError } from '../../../options/usage-error.js';
-import { isProtocolFile } from '../../../scenario/registry.js';
+import { UsageError } from '../../../core/options/usage-error.js';
+import { isProtocolFile } from '../../../core/scenario/registry.js';
+import { readProperties } from '../../../io/properties-file.js';
+import { readText } from '../../../io/text-file.js';
 import { isExecutable, isProgram, type NativePrograms } from '../../native/node/native-programs.js';
 import { problemWithNativePrograms } from '../../shared/node/platforms.js';
 import { configText } from '../config-text.js';

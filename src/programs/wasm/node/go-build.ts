@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join, parse, relative } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { cachePathOf, replaceEntry } from '../../../environment/cache.js';
-import { userCode } from '../../../environment/load-settings.js';
+import { cachePathOf, replaceEntry } from '../../../io/cache.js';
+import { userCode } from '../../../io/load-settings.js';
 import { overlayForDependencies } from './go-dependencies.js';
 import { type Overlay, overlayForLibrary } from './go-overlay.js';
 import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.js';

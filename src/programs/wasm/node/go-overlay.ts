@@ -1,8 +1,8 @@
 /** The changes to Go's runtime and standard library. The added files are in `overlay/`, which the package includes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../../../environment/package-root.js';
-import type { GoBuild } from '../../../protocols/kit/definition.js';
+import type { GoBuild } from '../../../core/protocol/definition.js';
+import { packageRoot } from '../../../io/package-root.js';
 import { BuildError, type GoTool } from './go-tool.js';
 
 /** Maps each path to the file or text that the compiler reads instead. Null hides a file. */

@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { tuneWebAssembly } from '../../../environment/engine.js';
-import { userCode } from '../../../environment/load-settings.js';
-import type { GoBuild } from '../../../protocols/kit/definition.js';
+import type { GoBuild } from '../../../core/protocol/definition.js';
+import { tuneWebAssembly } from '../../../io/engine.js';
+import { userCode } from '../../../io/load-settings.js';
 import type { GoTarget } from '../../servers/options.js';
 import { problemWithNativePrograms } from '../../shared/node/platforms.js';
 import { compileGo, UnsupportedModule } from '../go-module.js';

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { Wait } from '../../../sim/process/programs.js';
+import type { Microseconds } from '../../../core/sim/message.js';
+import type { Wait } from '../../../core/sim/process/programs.js';
 import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
 import { GuestExit, GuestFailure } from '../../shared/errors.js';
 import type { Gaps } from '../../shared/gaps.js';

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { Signed } from '../../../sim/signatures.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Signed } from '../../../core/sim/signatures.js';
 import { General } from './general.js';
 import type { Plan } from './messages.js';
 

@@ -1,6 +1,6 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import type { Hears, Listener } from '../../../sim/listening/listener.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Plan } from './messages.js';
 
 interface Decided {

@@ -1,5 +1,5 @@
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { generalsBugs } from './bugs.js';
 import { commanderObeyed, samePlan } from './consistency.js';
 import { General } from './general.js';

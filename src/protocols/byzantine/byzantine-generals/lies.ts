@@ -1,6 +1,6 @@
-import type { Liar } from '../../../sim/lie.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Signed } from '../../../sim/signatures.js';
+import type { Liar } from '../../../core/sim/lie.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Signed } from '../../../core/sim/signatures.js';
 import type { GeneralsMessage, Letter, Plan } from './messages.js';
 
 const other = (plan: Plan): Plan => (plan === 'attack' ? 'retreat' : 'attack');

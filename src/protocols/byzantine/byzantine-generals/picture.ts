@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture-definition.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
 import type { Letter, Plan } from './messages.js';
 
 const colours: Readonly<Record<Plan, number>> = { attack: 2, retreat: 1 };

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { Signed } from '../../../sim/signatures.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { Signed } from '../../../core/sim/signatures.js';
 import type { Certificate, Commit } from './messages.js';
 import { Replica } from './replica.js';
 

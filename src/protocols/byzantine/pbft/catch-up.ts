@@ -1,7 +1,7 @@
-import { hashOf } from '../../../sim/hash.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
-import { Tally } from '../../../sim/tally.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
+import { Tally } from '../../../core/sim/tally.js';
 import { digestOf, isStable } from './certificates.js';
 import type { Digest, Executed, PbftMessage, Progress, StableCheckpoint } from './messages.js';
 import type { Replica } from './replica.js';

@@ -1,6 +1,6 @@
-import { hashOf } from '../../../sim/hash.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Signed } from '../../../sim/signatures.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Signed } from '../../../core/sim/signatures.js';
 import type { Certificate, Change, Digest, Opening, Order, Position, PrePrepare } from './messages.js';
 
 /** The quorum sizes and signature verification needed to validate certificates. */

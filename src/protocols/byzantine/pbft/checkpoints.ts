@@ -1,9 +1,9 @@
-import type { Json } from '../../../models/model.js';
-import { hashOf } from '../../../sim/hash.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
-import type { Signed } from '../../../sim/signatures.js';
-import type { Tally } from '../../../sim/tally.js';
+import type { Json } from '../../../core/models/model.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
+import type { Signed } from '../../../core/sim/signatures.js';
+import type { Tally } from '../../../core/sim/tally.js';
 import type { Checkpoint, Position } from './messages.js';
 import type { Replica } from './replica.js';
 import { tallyOf } from './tallies.js';

@@ -1,7 +1,7 @@
-import type { Reply } from '../../../models/client.js';
-import type { Liar } from '../../../sim/lie.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Signed } from '../../../sim/signatures.js';
+import type { Reply } from '../../../core/models/client.js';
+import type { Liar } from '../../../core/sim/lie.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Signed } from '../../../core/sim/signatures.js';
 import { digestOf } from './certificates.js';
 import type { Change, PbftMessage, PrePrepare, Statement } from './messages.js';
 

@@ -1,5 +1,5 @@
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { COMMAND_LEGEND, entryOfCommand } from '../../kit/picture-labels.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { COMMAND_LEGEND, entryOfCommand } from '../../../core/protocol/picture-labels.js';
 import type { Order } from './messages.js';
 
 type State = { readonly view: number; readonly isEntered: boolean; readonly executed: number };

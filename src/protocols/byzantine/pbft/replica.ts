@@ -1,10 +1,10 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Signed } from '../../../sim/signatures.js';
-import { Tally } from '../../../sim/tally.js';
-import type { Status } from '../../../sim/world.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Signed } from '../../../core/sim/signatures.js';
+import { Tally } from '../../../core/sim/tally.js';
+import type { Status } from '../../../core/sim/world.js';
 import { CatchUp } from './catch-up.js';
 import {
   digestOf,

@@ -1,9 +1,9 @@
-import type { Begun, Decided } from '../../../checkers/atomic-commit.js';
-import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../metrics/metric.js';
-import type { Listener } from '../../../sim/listening/listener.js';
-import type { Observations } from '../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../sim/message.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
+import type { Begun, Decided } from '../../../core/checkers/atomic-commit.js';
+import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../core/metrics/metric.js';
+import type { Listener } from '../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../core/sim/message.js';
+import type { ClientOperation } from '../../../core/workloads/history-recorder.js';
 import type { OfTransaction } from './observations.js';
 
 const reasons = {

@@ -1,6 +1,6 @@
-import type { Transfer } from '../../../models/bank.js';
-import type { Json, Operation } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Transfer } from '../../../core/models/bank.js';
+import type { Json, Operation } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Held, Partition } from './partition.js';
 import { addRead, type Share, shareOf } from './shares.js';
 

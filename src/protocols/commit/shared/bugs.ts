@@ -1,5 +1,5 @@
-import type { Host } from '../../../sim/node.js';
-import type { BugDefinition, NodeClass } from '../../kit/definition.js';
+import type { BugDefinition, NodeClass } from '../../../core/protocol/definition.js';
+import type { Host } from '../../../core/sim/node.js';
 import type { CommitOptions } from './options.js';
 import type { Participant } from './participant.js';
 import type { DecisionRecord } from './records.js';

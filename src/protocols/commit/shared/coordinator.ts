@@ -1,9 +1,9 @@
-import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Reply, Request, Result } from '../../../models/client.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { Reply, Request, Result } from '../../../core/models/client.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
 import type { DecisionAck, DecisionRequest, Executed, ThreePhaseMessage, Vote } from './messages.js';
 import type { CommitOptions } from './options.js';

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { takeOut } from './short-lists.js';
 
 /** A transaction, at a coordinator or participant, that has at most one pending timeout. */

@@ -1,6 +1,4 @@
-import { bank } from '../../../models/bank.js';
-import type { Disk } from '../../../sim/disk/disk-types.js';
-import type { Process } from '../../../sim/node.js';
+import { bank } from '../../../core/models/bank.js';
 import type {
   Cluster,
   ExamplesDefinition,
@@ -8,7 +6,9 @@ import type {
   Ruling,
   ServerState,
   ServerView,
-} from '../../kit/examples.js';
+} from '../../../core/protocol/examples.js';
+import type { Disk } from '../../../core/sim/disk/disk-types.js';
+import type { Process } from '../../../core/sim/node.js';
 import { Coordinator } from './coordinator.js';
 import { Participant } from './participant.js';
 import type { CoordinatorRecord, ParticipantRecord } from './records.js';

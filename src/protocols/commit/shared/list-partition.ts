@@ -1,6 +1,6 @@
-import { answered, appendsOf, type ListStep, type Lists } from '../../../models/list-append.js';
-import type { Json, Operation } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import { answered, appendsOf, type ListStep, type Lists } from '../../../core/models/list-append.js';
+import type { Json, Operation } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Partition } from './partition.js';
 import { addRead, type Share, shareOf } from './shares.js';
 

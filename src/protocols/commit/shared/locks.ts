@@ -1,4 +1,4 @@
-import type { TransactionId } from '../../../checkers/atomic-commit.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
 import { takeOut } from './short-lists.js';
 
 /** Reads take shared locks, and writes take exclusive locks. */

@@ -1,8 +1,8 @@
-import type { Request } from '../../../models/client.js';
-import { transactionName } from '../../../text/transaction-name.js';
-import type { PicturedEvent, PicturedMessage } from '../../kit/picture.js';
-import { countOf, type PollRule, Polls } from '../../kit/polls.js';
-import type { Narrator, NarratorContext } from '../../kit/step-caption.js';
+import { transactionName } from '../../../core/base/text/transaction-name.js';
+import type { Request } from '../../../core/models/client.js';
+import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.js';
+import { countOf, type PollRule, Polls } from '../../../core/protocol/polls.js';
+import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.js';
 import { interruptedTransactions, transactionOf } from './interrupted.js';
 
 const VOTING: PollRule = {

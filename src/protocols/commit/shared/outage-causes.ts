@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../sim/message.js';
-import { duration } from '../../../text/quantities.js';
-import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
+import { duration } from '../../../core/base/text/quantities.js';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
+import type { NodeId } from '../../../core/sim/message.js';
 
 const ABANDONED_DECISION =
   "the coordinator used up 'decisionRetries' and abandoned a decision, and a participant stayed in doubt until the end of the run";

@@ -1,9 +1,9 @@
-import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Reply, Request } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
 import { acquire, type LockTable, release } from './locks.js';
 import type { Decision, DecisionRequest, Execute, Prepare, ThreePhaseMessage, Vote } from './messages.js';

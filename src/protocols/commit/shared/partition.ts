@@ -1,5 +1,5 @@
-import type { Json, Model, Operation } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Json, Model, Operation } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { bankPartition } from './bank-partition.js';
 import { listPartition } from './list-partition.js';
 import type { Share } from './shares.js';

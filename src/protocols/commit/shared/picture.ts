@@ -1,7 +1,7 @@
-import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
-import { DurableWrites } from '../../../models/durable-writes.js';
-import { plural } from '../../../text/quantities.js';
-import { transactionName } from '../../../text/transaction-name.js';
+import { plural } from '../../../core/base/text/quantities.js';
+import { transactionName } from '../../../core/base/text/transaction-name.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
+import { DurableWrites } from '../../../core/models/durable-writes.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -10,9 +10,9 @@ import type {
   PicturedMessage,
   PicturedNode,
   PictureText,
-} from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
+} from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.js';
 import type { Vote } from './messages.js';
 import { transactionNarrator } from './narrator.js';
 import type { CoordinatorRecord, ParticipantRecord } from './records.js';

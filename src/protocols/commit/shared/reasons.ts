@@ -1,4 +1,4 @@
-import { transactionName } from '../../../text/transaction-name.js';
+import { transactionName } from '../../../core/base/text/transaction-name.js';
 import {
   breach,
   type Explainer,
@@ -12,8 +12,8 @@ import {
   routine,
   step,
   wait,
-} from '../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../kit/picture.js';
+} from '../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../core/protocol/picture.js';
 import { transactionOf } from './interrupted.js';
 import type { Decision, Execute, Executed, Vote } from './messages.js';
 

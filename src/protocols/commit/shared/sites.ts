@@ -1,4 +1,4 @@
-import type { World } from '../../../sim/world.js';
+import type { World } from '../../../core/sim/world.js';
 import { abortReasons } from './abort-reasons.js';
 import { commitExamples } from './examples.js';
 import { LostCommits } from './properties/lost-commits.js';

@@ -1,7 +1,7 @@
-import type { TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Request } from '../../../models/client.js';
-import type { Json, Operation } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Json, Operation } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Waiter } from './deadlines.js';
 import type { Vote } from './messages.js';
 import type { Asked, OpeningRecord } from './records.js';

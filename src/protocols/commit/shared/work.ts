@@ -1,6 +1,6 @@
-import type { TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Json } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { Json } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Waiter } from './deadlines.js';
 import type { Execute } from './messages.js';
 import type { Asked, ParticipantRecord } from './records.js';

@@ -1,6 +1,6 @@
-import type { Outcome } from '../../../checkers/atomic-commit.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { participantBugs, textbook } from '../shared/bugs.js';
 import type { Work } from '../shared/work.js';
 import { ThreePhaseParticipant } from './participant.js';

@@ -1,7 +1,7 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { Request } from '../../../models/client.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { progress } from '../../../core/checkers/liveness/progress.js';
+import type { Request } from '../../../core/models/client.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { ThreePhaseMessage } from '../shared/messages.js';
 import { type CommitOptions, commitOptions, commitTiming } from '../shared/options.js';

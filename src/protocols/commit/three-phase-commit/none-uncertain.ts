@@ -1,8 +1,8 @@
-import type { TransactionId } from '../../../checkers/atomic-commit.js';
-import { type PropertyDefinition, reportViolation } from '../../../checkers/property.js';
-import { eachOf } from '../../../sim/each-of.js';
-import type { NodeId } from '../../../sim/message.js';
-import { transactionName } from '../../../text/transaction-name.js';
+import { transactionName } from '../../../core/base/text/transaction-name.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
+import { type PropertyDefinition, reportViolation } from '../../../core/checkers/property.js';
+import { eachOf } from '../../../core/sim/each-of.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { DecisionChecker } from '../shared/properties/decision-checker.js';
 import type { FirmDecision } from '../shared/properties/ledger.js';
 import type { ParticipantRecord } from '../shared/records.js';

@@ -1,6 +1,6 @@
-import type { Outcome, TransactionId } from '../../../checkers/atomic-commit.js';
-import type { Request } from '../../../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
 import type {
   Decision,
   DecisionRequest,

@@ -1,4 +1,4 @@
-import { transactionName } from '../../../text/transaction-name.js';
+import { transactionName } from '../../../core/base/text/transaction-name.js';
 import {
   type Explainer,
   type ExplainerContext,
@@ -10,8 +10,8 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../kit/picture.js';
+} from '../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../core/protocol/picture.js';
 import { transactionOf } from '../shared/interrupted.js';
 import type { State, Vote } from '../shared/messages.js';
 import { commitExplainers, decisionIn } from '../shared/reasons.js';

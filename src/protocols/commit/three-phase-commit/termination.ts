@@ -1,5 +1,5 @@
-import type { Outcome } from '../../../checkers/atomic-commit.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { State } from '../shared/messages.js';
 import type { Work } from '../shared/work.js';
 

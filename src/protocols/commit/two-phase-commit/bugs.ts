@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { participantBugs, textbook } from '../shared/bugs.js';
 import type { DecisionRequest, Vote } from '../shared/messages.js';
 import type { Transaction } from '../shared/transaction.js';

@@ -1,6 +1,6 @@
-import type { Outcome } from '../../../checkers/atomic-commit.js';
-import type { Request } from '../../../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
 import { Coordinator } from '../shared/coordinator.js';
 import type { Decision, DecisionAck, DecisionRequest, Executed, Vote } from '../shared/messages.js';
 import type { CoordinatorWait, Transaction } from '../shared/transaction.js';

@@ -1,8 +1,8 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { Request } from '../../../models/client.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import { crashRecovery } from '../../kit/crash-recovery.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { progress } from '../../../core/checkers/liveness/progress.js';
+import type { Request } from '../../../core/models/client.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { TwoPhaseMessage } from '../shared/messages.js';
 import { commitTiming } from '../shared/options.js';

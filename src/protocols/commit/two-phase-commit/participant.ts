@@ -1,5 +1,5 @@
-import type { Request } from '../../../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
 import type { Decision, DecisionRequest, Execute, Prepare } from '../shared/messages.js';
 import { Participant } from '../shared/participant.js';
 import type { Wait, Work } from '../shared/work.js';

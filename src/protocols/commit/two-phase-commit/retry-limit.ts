@@ -1,4 +1,4 @@
-import type { TransactionId } from '../../../checkers/atomic-commit.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
 import type { TwoPhaseOptions } from './options.js';
 
 /**

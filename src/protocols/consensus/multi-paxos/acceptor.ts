@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { withinBounds } from '../../../sim/random/distributions.js';
-import { applyServiceTime } from '../../kit/process-options.js';
+import { applyServiceTime } from '../../../core/protocol/process-options.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { withinBounds } from '../../../core/sim/random/distributions.js';
 import { type Ballot, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
 import type { Vote } from '../shared/vote.js';
 import { Learner } from './learner.js';

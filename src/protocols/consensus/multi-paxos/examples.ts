@@ -1,4 +1,4 @@
-import { GIVEN_SESSIONS, NO_OP } from '../../../models/given-commands.js';
+import { GIVEN_SESSIONS, NO_OP } from '../../../core/models/given-commands.js';
 import {
   type Cluster,
   type ExamplesDefinition,
@@ -6,7 +6,7 @@ import {
   type OutcomesDefinition,
   type Ruling,
   type ServerView,
-} from '../../kit/examples.js';
+} from '../../../core/protocol/examples.js';
 import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.js';
 import { quorumOf } from '../shared/quorums.js';
 import type { Vote } from '../shared/vote.js';

@@ -1,6 +1,6 @@
-import { givenCommand, NO_OP } from '../../../models/given-commands.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { GivenDefinition, StateFields, WrittenBallot, WrittenVote } from '../../kit/examples.js';
+import { givenCommand, NO_OP } from '../../../core/models/given-commands.js';
+import type { GivenDefinition, StateFields, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { compareBallots, NO_BALLOT } from '../shared/ballot.js';
 import { brokenByVotes, completeBallots, type GivenBallots, PAXOS_RULES, premisesOf } from '../shared/given-votes.js';
 import type { Vote } from '../shared/vote.js';

@@ -1,7 +1,7 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { NodeId } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
 import type { Command, Decided, DecidedRequest, MultiPaxosMessage, Snapshot, SnapshotOfState } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 

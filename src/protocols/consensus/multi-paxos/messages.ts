@@ -1,6 +1,6 @@
-import type { Request } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Json } from '../../../core/models/model.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Ballot } from '../shared/ballot.js';
 import type { Vote } from '../shared/vote.js';
 

@@ -1,7 +1,7 @@
-import type { Request } from '../../../models/client.js';
-import { eachOf } from '../../../sim/each-of.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import type { Status } from '../../../sim/world.js';
+import type { Request } from '../../../core/models/client.js';
+import { eachOf } from '../../../core/sim/each-of.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import type { Status } from '../../../core/sim/world.js';
 import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
 import { quorumOf } from '../shared/quorums.js';
 import { highestVote } from '../shared/vote.js';

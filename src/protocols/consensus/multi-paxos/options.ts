@@ -1,7 +1,7 @@
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
-import type { ReplicatedOptions } from '../../kit/state-machine.js';
-import type { Timing } from '../../kit/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import { disconnectOption, serviceTimeOption } from '../../../core/protocol/process-options.js';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
+import type { Timing } from '../../../core/protocol/timing.js';
 import { quorumOptions } from '../shared/quorums.js';
 
 export const multiPaxosOptions = {

@@ -1,10 +1,21 @@
-import { isEqual } from '../../../sim/plain-data.js';
-import { electionNarrator } from '../../kit/narrators.js';
-import type { ClusterPainter, ClusterPicture, PictureContext, PicturedEvent, PicturedNode } from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { COMMAND_LEGEND, entryOfCommand, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
-import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
-import type { Narrator, NarratorContext } from '../../kit/step-caption.js';
+import { electionNarrator } from '../../../core/protocol/narrators.js';
+import type {
+  ClusterPainter,
+  ClusterPicture,
+  PictureContext,
+  PicturedEvent,
+  PicturedNode,
+} from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import {
+  COMMAND_LEGEND,
+  entryOfCommand,
+  NOT_SYNCED,
+  NOT_SYNCED_LEGEND,
+} from '../../../core/protocol/picture-labels.js';
+import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.js';
+import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.js';
+import { isEqual } from '../../../core/sim/plain-data.js';
 import {
   ballotNotation,
   cellsOf,

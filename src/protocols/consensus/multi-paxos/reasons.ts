@@ -1,4 +1,3 @@
-import { isEqual } from '../../../sim/plain-data.js';
 import {
   breach,
   type Explainer,
@@ -11,9 +10,10 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../kit/picture.js';
-import { describeCommand } from '../../kit/picture-labels.js';
+} from '../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../core/protocol/picture.js';
+import { describeCommand } from '../../../core/protocol/picture-labels.js';
+import { isEqual } from '../../../core/sim/plain-data.js';
 import { ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.js';
 import { quorumOf } from '../shared/quorums.js';
 import type { Command } from './messages.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Ballot, compareBallots, epochOf, NO_BALLOT } from '../shared/ballot.js';
 import type { Vote } from '../shared/vote.js';
 import { Learner } from './learner.js';

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
-import { ForgetfulCell } from '../../kit/forgetful-cell.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import { ForgetfulCell } from '../../../core/protocol/forgetful-cell.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.js';
 import { Paxos } from './paxos.js';
 

@@ -1,4 +1,10 @@
-import type { Cluster, ExamplesDefinition, OutcomesDefinition, Ruling, ServerView } from '../../kit/examples.js';
+import type {
+  Cluster,
+  ExamplesDefinition,
+  OutcomesDefinition,
+  Ruling,
+  ServerView,
+} from '../../../core/protocol/examples.js';
 import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
 import { quorumOf } from '../shared/quorums.js';
 import type { Vote } from '../shared/vote.js';

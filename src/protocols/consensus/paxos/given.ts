@@ -1,5 +1,11 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { Cluster, GivenDefinition, StateFields, WrittenBallot, WrittenVote } from '../../kit/examples.js';
+import type {
+  Cluster,
+  GivenDefinition,
+  StateFields,
+  WrittenBallot,
+  WrittenVote,
+} from '../../../core/protocol/examples.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { NO_BALLOT } from '../shared/ballot.js';
 import {
   type BrokenInvariant,

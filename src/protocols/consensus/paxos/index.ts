@@ -1,6 +1,6 @@
-import { allDecided } from '../../../checkers/liveness/all-decided.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { allDecided } from '../../../core/checkers/liveness/all-decided.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { agreement } from '../shared/properties/agreement.js';
 import { learnOnlyChosen } from '../shared/properties/learn-only-chosen.js';
 import { oneValuePerBallot } from '../shared/properties/one-value-per-ballot.js';

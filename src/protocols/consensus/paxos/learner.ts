@@ -1,5 +1,5 @@
-import type { NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
+import type { NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
 import { quorumOf } from '../shared/quorums.js';
 import type { Decided, PaxosMessage } from './messages.js';
 import type { PaxosOptions } from './options.js';

@@ -1,6 +1,6 @@
-import type { PicturedEvent, PicturedMessage } from '../../kit/picture.js';
-import { countOf, type Poll, type PollRule, Polls } from '../../kit/polls.js';
-import type { Narrator, NarratorContext, StepCaption } from '../../kit/step-caption.js';
+import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.js';
+import { countOf, type Poll, type PollRule, Polls } from '../../../core/protocol/polls.js';
+import type { Narrator, NarratorContext, StepCaption } from '../../../core/protocol/step-caption.js';
 import {
   ballotNotation,
   describeChoice,

@@ -1,5 +1,5 @@
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import type { Status } from '../../../sim/world.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import type { Status } from '../../../core/sim/world.js';
 import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
 import { highestVote, type Vote } from '../shared/vote.js';
 import { Acceptor } from './acceptor.js';

@@ -1,6 +1,5 @@
-import { DurableWrites } from '../../../models/durable-writes.js';
-import { isEqual } from '../../../sim/plain-data.js';
-import { plural } from '../../../text/quantities.js';
+import { plural } from '../../../core/base/text/quantities.js';
+import { DurableWrites } from '../../../core/models/durable-writes.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -8,10 +7,11 @@ import type {
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
-} from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
-import { Polls, pollNotes } from '../../kit/polls.js';
+} from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.js';
+import { Polls, pollNotes } from '../../../core/protocol/polls.js';
+import { isEqual } from '../../../core/sim/plain-data.js';
 import {
   ballotNotation,
   cellsOf,

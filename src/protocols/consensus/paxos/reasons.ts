@@ -1,4 +1,3 @@
-import { isEqual } from '../../../sim/plain-data.js';
 import {
   breach,
   type Explainer,
@@ -11,8 +10,9 @@ import {
   type Reason,
   routine,
   step,
-} from '../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../kit/picture.js';
+} from '../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../core/protocol/picture.js';
+import { isEqual } from '../../../core/sim/plain-data.js';
 import { type BallotOrder, ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.js';
 import { quorumOf } from '../shared/quorums.js';
 

@@ -1,11 +1,11 @@
-import type { Reply, Request } from '../../../models/client.js';
-import { eachOf } from '../../../sim/each-of.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { type Host, Node } from '../../../sim/node.js';
-import { withinBounds } from '../../../sim/random/distributions.js';
-import type { Status } from '../../../sim/world.js';
-import { largestReachedAmong, majorityOf } from '../../kit/quorum.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import { largestReachedAmong, majorityOf } from '../../../core/protocol/quorum.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import { eachOf } from '../../../core/sim/each-of.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { type Host, Node } from '../../../core/sim/node.js';
+import { withinBounds } from '../../../core/sim/random/distributions.js';
+import type { Status } from '../../../core/sim/world.js';
 import type {
   AppendEntries,
   AppendEntriesReply,

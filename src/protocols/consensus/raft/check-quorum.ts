@@ -1,5 +1,5 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { largestReachedBy } from '../../kit/quorum.js';
+import { largestReachedBy } from '../../../core/protocol/quorum.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 import type { RequestVote } from './messages.js';
 

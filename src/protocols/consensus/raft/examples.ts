@@ -1,7 +1,7 @@
-import type { Cluster, ExamplesDefinition, Ruling, ServerView } from '../../kit/examples.js';
-import { nextLeader } from '../../kit/examples.js';
-import { NO_PRIORITY } from '../../kit/process-options.js';
-import { majorityOf } from '../../kit/quorum.js';
+import type { Cluster, ExamplesDefinition, Ruling, ServerView } from '../../../core/protocol/examples.js';
+import { nextLeader } from '../../../core/protocol/examples.js';
+import { NO_PRIORITY } from '../../../core/protocol/process-options.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
 import { raftGiven } from './given/index.js';
 import { isMoreUpToDate, type Terms } from './given/logs.js';
 import type { Entry } from './messages.js';

@@ -1,4 +1,4 @@
-import type { Host } from '../../../sim/node.js';
+import type { Host } from '../../../core/sim/node.js';
 import type { RaftOptions } from './options.js';
 import type { Raft } from './raft.js';
 

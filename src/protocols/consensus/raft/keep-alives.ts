@@ -1,4 +1,4 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { NO_ROUND } from './basic-raft.js';
 import { Feature } from './feature.js';
 import type { AppendEntries, AppendEntriesReply, RaftMessage } from './messages.js';

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { withinBounds } from '../../../sim/random/distributions.js';
-import type { ClusterScale } from '../../kit/definition.js';
+import type { ClusterScale } from '../../../core/protocol/definition.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import { withinBounds } from '../../../core/sim/random/distributions.js';
 import { Feature } from './feature.js';
 import type { InstallSnapshotReply, Snapshot } from './messages.js';
 import type { RaftOptions } from './options.js';

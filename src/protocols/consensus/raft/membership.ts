@@ -1,5 +1,5 @@
-import { isReflectedIn, type Reconfigure } from '../../../sim/membership.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
+import { isReflectedIn, type Reconfigure } from '../../../core/sim/membership.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 import type { AppendEntriesReply, Entry } from './messages.js';
 import { mayLead } from './priority.js';

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 
 /**

@@ -1,8 +1,8 @@
-import { electionNarrator, replicationNarrator } from '../../kit/narrators.js';
-import type { EntryLabel, MessageLabel, PictureContext, PicturedMessage } from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { answered, colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
-import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
+import { electionNarrator, replicationNarrator } from '../../../core/protocol/narrators.js';
+import type { EntryLabel, MessageLabel, PictureContext, PicturedMessage } from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { answered, colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.js';
+import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.js';
 import { BasicRaft } from './basic-raft.js';
 import type { Entry } from './messages.js';
 

@@ -1,8 +1,8 @@
-import type { Reply } from '../../../models/client.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { isBuiltInOption } from '../../kit/built-in.js';
-import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
-import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
+import type { Reply } from '../../../core/models/client.js';
+import { isBuiltInOption } from '../../../core/protocol/built-in.js';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
+import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 import type { AppendEntriesReply, RaftMessage } from './messages.js';
 import type { RaftOptions } from './options.js';

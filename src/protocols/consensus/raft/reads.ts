@@ -1,6 +1,6 @@
-import type { Request } from '../../../models/client.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { largestReachedAmong } from '../../kit/quorum.js';
+import type { Request } from '../../../core/models/client.js';
+import { largestReachedAmong } from '../../../core/protocol/quorum.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 
 /** A read that bypasses the log. */

@@ -1,5 +1,5 @@
-import type { Reply } from '../../../models/client.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Reply } from '../../../core/models/client.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 import type { RaftMessage } from './messages.js';
 

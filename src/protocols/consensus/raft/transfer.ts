@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { Feature } from './feature.js';
 import type { TimeoutNow } from './messages.js';
 import { mayLead } from './priority.js';

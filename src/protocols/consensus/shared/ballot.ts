@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 
 /**
  * A proposal number. Ballots are totally ordered, and the node ID makes them unique ("different proposers choose their

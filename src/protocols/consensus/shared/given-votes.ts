@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { Cluster, WrittenBallot, WrittenVote } from '../../kit/examples.js';
+import type { Cluster, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from './ballot.js';
 import { quorumOf } from './quorums.js';
 import { highestVote, type Vote } from './vote.js';

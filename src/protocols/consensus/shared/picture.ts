@@ -1,8 +1,14 @@
-import type { Request } from '../../../models/client.js';
-import { DurableWrites } from '../../../models/durable-writes.js';
-import type { ClusterPicture, PictureContext, PicturedEvent, PicturedNode, PictureText } from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { answered, describeCommand, NOT_SYNCED } from '../../kit/picture-labels.js';
+import type { Request } from '../../../core/models/client.js';
+import { DurableWrites } from '../../../core/models/durable-writes.js';
+import type {
+  ClusterPicture,
+  PictureContext,
+  PicturedEvent,
+  PicturedNode,
+  PictureText,
+} from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { answered, describeCommand, NOT_SYNCED } from '../../../core/protocol/picture-labels.js';
 import { ballotOfEpoch } from './ballot.js';
 import { quorumOf } from './quorums.js';
 import { nameOfValue, type Value } from './vote.js';

@@ -1,4 +1,4 @@
-import type { Request } from '../../../models/client.js';
+import type { Request } from '../../../core/models/client.js';
 import { type Ballot, compareBallots } from './ballot.js';
 
 /** A proposed value: a proposer's string, a client command, or null for a no-op that fills a gap. */

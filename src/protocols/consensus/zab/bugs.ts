@@ -1,4 +1,4 @@
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
 import type { NewLeader, Recency } from './messages.js';
 import { Zab } from './zab.js';
 

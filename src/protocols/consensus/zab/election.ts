@@ -1,7 +1,7 @@
-import type { Reply } from '../../../models/client.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import { majorityOf } from '../../kit/quorum.js';
+import type { Reply } from '../../../core/models/client.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
 import type { Notification, Recency, SnapshotOfState, Transaction, Vote, ZabMessage, Zxid } from './messages.js';
 import type { ZabOptions } from './options.js';
 

@@ -1,5 +1,5 @@
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.js';
 import type { Transaction } from './messages.js';
 
 export const zabPicture: PictureDefinition<{ readonly committed: number }> = {

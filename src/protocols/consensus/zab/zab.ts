@@ -1,9 +1,9 @@
-import type { Reply, Request, Result } from '../../../models/client.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import type { Status } from '../../../sim/world.js';
-import { applyServiceTime } from '../../kit/process-options.js';
-import { largestReachedBy } from '../../kit/quorum.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply, Request, Result } from '../../../core/models/client.js';
+import { applyServiceTime } from '../../../core/protocol/process-options.js';
+import { largestReachedBy } from '../../../core/protocol/quorum.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import type { Status } from '../../../core/sim/world.js';
 import { compareZxids, Election } from './election.js';
 import type {
   Ack,

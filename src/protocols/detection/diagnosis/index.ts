@@ -1,7 +1,7 @@
-import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { diagnosisBugs } from './bugs.js';
 import { diagnosisLies } from './lies.js';

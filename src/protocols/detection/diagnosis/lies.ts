@@ -1,5 +1,5 @@
-import type { Liar } from '../../../sim/lie.js';
-import type { NodeId } from '../../../sim/message.js';
+import type { Liar } from '../../../core/sim/lie.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { DiagnosisMessage, Found, Passed } from './messages.js';
 
 /**

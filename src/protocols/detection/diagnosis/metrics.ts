@@ -1,7 +1,7 @@
-import type { Meter, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
-import type { Hears } from '../../../sim/listening/listener.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
+import type { Hears } from '../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import { Health } from './health.js';
 import type { Verdict } from './messages.js';
 

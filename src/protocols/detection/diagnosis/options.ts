@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import type { Microseconds } from '../../../sim/message.js';
-import type { Timing } from '../../kit/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { Timing } from '../../../core/protocol/timing.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 
 export const diagnosisOptions = {
   model: {

@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture-definition.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
 import { SuspicionPainter, suspicionLabel } from '../shared/picture.js';
 
 export const diagnosisPicture: PictureDefinition<{ readonly named: readonly string[] }> = {

@@ -1,6 +1,6 @@
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import type { Hears, Listener } from '../../../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../core/sim/message.js';
 import { Health, roundsToKnow } from './health.js';
 import type { Findings, Verdict } from './messages.js';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Found } from './messages.js';
 
 /** All test results of a round, keyed by tester. Results from faulty testers are arbitrary. */

@@ -1,7 +1,7 @@
-import { hashOf } from '../../../sim/hash.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Answer, DiagnosisMessage, Findings, Found, Passed, Result, Test, Verdict } from './messages.js';
 import { type DiagnosisOptions, roundLength } from './options.js';

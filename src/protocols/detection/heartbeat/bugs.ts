@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { HeartbeatDetector } from './heartbeat.js';
 
 /** Uses one fiftieth of the configured `shift` or `timeout`, so many heartbeats miss their deadline. */

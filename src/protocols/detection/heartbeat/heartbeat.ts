@@ -1,6 +1,6 @@
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.js';
 import type { HeartbeatOptions } from './options.js';

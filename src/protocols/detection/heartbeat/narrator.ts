@@ -1,5 +1,5 @@
-import type { PicturedMessage } from '../../kit/picture.js';
-import type { Narrator } from '../../kit/step-caption.js';
+import type { PicturedMessage } from '../../../core/protocol/picture.js';
+import type { Narrator } from '../../../core/protocol/step-caption.js';
 
 /** Two messages show the period, and later ones repeat it. */
 const CAPTIONED_MESSAGES = 2;

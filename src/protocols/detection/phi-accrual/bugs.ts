@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { Microseconds } from '../../../core/sim/message.js';
 import { AccrualDetector } from '../shared/accrual-detector.js';
 import { type ArrivalWindow, deviationOf } from '../shared/arrival-window.js';
 import { PhiAccrual } from './phi-accrual.js';

@@ -1,6 +1,6 @@
-import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
 import { AccrualDetector } from '../shared/accrual-detector.js';
 import { detectorPicture } from '../shared/picture.js';
 import { phiAccrualBugs } from './bugs.js';

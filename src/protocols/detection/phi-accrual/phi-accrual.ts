@@ -1,6 +1,6 @@
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { AccrualDetector } from '../shared/accrual-detector.js';
 import type { Heartbeat } from './messages.js';
 import type { PhiAccrualOptions } from './options.js';

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../sim/message.js';
-import { exponential, normalQuantile } from '../../../sim/random/exact-math.js';
+import type { Microseconds } from '../../../core/sim/message.js';
+import { exponential, normalQuantile } from '../../../core/sim/random/exact-math.js';
 
 /** Precedes every send time, including those of a node that starts before time 0. */
 const NONE_SENT = Number.MIN_SAFE_INTEGER;

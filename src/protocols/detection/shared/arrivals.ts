@@ -1,5 +1,5 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
 import { type ArrivalWindow, addInterval, openWindow } from './arrival-window.js';
 import { Suspicions } from './suspicions.js';
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Update } from './messages.js';
 import { Swim } from './swim.js';
 

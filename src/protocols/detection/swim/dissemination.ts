@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import { naturalLog } from '../../../sim/random/exact-math.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import { naturalLog } from '../../../core/sim/random/exact-math.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { SwimMessage, Update } from './messages.js';
 import type { SwimOptions } from './options.js';

@@ -1,4 +1,4 @@
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
 import { SwimDissemination } from './dissemination.js';
 import type { MemberState, Update } from './messages.js';
 

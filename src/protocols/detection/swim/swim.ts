@@ -1,6 +1,6 @@
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { drawIndex, drawSome } from '../../../sim/random/random.js';
-import type { Status } from '../../../sim/world.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { drawIndex, drawSome } from '../../../core/sim/random/random.js';
+import type { Status } from '../../../core/sim/world.js';
 import { SwimMembership } from './membership.js';
 import {
   ACK_CONTENT,

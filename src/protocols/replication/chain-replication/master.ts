@@ -1,10 +1,10 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../../consensus/shared/ballot.js';
 import { Arrivals } from '../../detection/shared/arrivals.js';
-import { majorityOf } from '../../kit/quorum.js';
 import type {
   Accept,
   Accepted,

@@ -1,6 +1,6 @@
-import { plural } from '../../../text/quantities.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
+import { plural } from '../../../core/base/text/quantities.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.js';
 import type { Entry } from './messages.js';
 
 /** Replicas report `committed` and `isCaughtUp`, and masters report `suspected`. */

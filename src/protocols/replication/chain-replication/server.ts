@@ -1,9 +1,9 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
-import { majorityOf } from '../../kit/quorum.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import type {
   Ack,
   ChainMessage,

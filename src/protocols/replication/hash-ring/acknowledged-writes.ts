@@ -1,8 +1,8 @@
-import type { Losses } from '../../../metrics/measured-protocol.js';
-import type { LateResponse } from '../../../sim/listening/listener.js';
-import type { Observations } from '../../../sim/listening/observation.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { Losses } from '../../../core/metrics/measured-protocol.js';
+import type { LateResponse } from '../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import { entryOf } from './entries.js';
 import { type Layout, NO_LAYOUT } from './messages.js';
 import { rangeOf } from './placement.js';

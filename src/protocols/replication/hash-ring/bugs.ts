@@ -1,6 +1,6 @@
-import type { Operation } from '../../../models/model.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { Operation } from '../../../core/models/model.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { Coordinator } from './coordinator.js';
 import type { Entries } from './entries.js';
 import type { Range } from './messages.js';

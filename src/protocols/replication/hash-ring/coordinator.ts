@@ -1,9 +1,9 @@
-import type { Reconfigure } from '../../../sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Numbered } from '../../../core/protocol/retransmitter.js';
+import type { Reconfigure } from '../../../core/sim/membership.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { Arrivals } from '../../detection/shared/arrivals.js';
-import type { Numbered } from '../../kit/retransmitter.js';
 import { type Layout, NO_LAYOUT, type Ping, type Range, type Ready, type RingMessage } from './messages.js';
 import type { HashRingOptions } from './options.js';
 import { type Placement, placementOf } from './placement.js';

@@ -1,6 +1,11 @@
-import type { Request, Result } from '../../../models/client.js';
-import type { Json, Model } from '../../../models/model.js';
-import { applyCommand, earlierResult, type ReplicatedState, readOnlyResult } from '../../kit/state-machine.js';
+import type { Request, Result } from '../../../core/models/client.js';
+import type { Json, Model } from '../../../core/models/model.js';
+import {
+  applyCommand,
+  earlierResult,
+  type ReplicatedState,
+  readOnlyResult,
+} from '../../../core/protocol/state-machine.js';
 
 /** A versioned value. Versions are ordered by epoch, then by the number that the owner assigned. */
 export interface Entry {

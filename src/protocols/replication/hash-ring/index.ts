@@ -1,11 +1,11 @@
-import { linearizable } from '../../../checkers/linearizable.js';
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { Request } from '../../../models/client.js';
-import type { Reconfigure } from '../../../sim/membership.js';
+import { linearizable } from '../../../core/checkers/linearizable.js';
+import { progress } from '../../../core/checkers/liveness/progress.js';
+import type { Request } from '../../../core/models/client.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
+import type { Reconfigure } from '../../../core/sim/membership.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import { crashRecovery } from '../../kit/crash-recovery.js';
-import type { Surroundings } from '../../kit/definition.js';
 import { LostWrites } from './acknowledged-writes.js';
 import { hashRingBugs } from './bugs.js';
 import { Coordinator } from './coordinator.js';

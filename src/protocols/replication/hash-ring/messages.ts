@@ -1,5 +1,5 @@
-import type { Request } from '../../../models/client.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
 import type { Entries } from './entries.js';
 
 /** The replica assignment of a key range. */

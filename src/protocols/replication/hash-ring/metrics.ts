@@ -1,7 +1,7 @@
-import type { Meter, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
-import type { Hears } from '../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
+import type { Hears } from '../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import { layoutOf } from './acknowledged-writes.js';
 import type { Layout, Range } from './messages.js';
 import type { Ranges } from './properties/handover-order.js';

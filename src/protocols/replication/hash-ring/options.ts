@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import type { ReplicatedOptions } from '../../kit/state-machine.js';
-import type { Timing } from '../../kit/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
+import type { Timing } from '../../../core/protocol/timing.js';
 
 export const hashRingOptions = {
   placement: {

@@ -1,6 +1,6 @@
-import { firstIndex } from '../../../collections/sorted.js';
-import { hashOf } from '../../../sim/hash.js';
-import type { NodeId } from '../../../sim/message.js';
+import { firstIndex } from '../../../core/base/collections/sorted.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { HashRingOptions } from './options.js';
 
 /** The exclusive upper bound of hash values. */

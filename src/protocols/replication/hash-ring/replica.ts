@@ -1,11 +1,11 @@
-import type { Reply, Request, Result } from '../../../models/client.js';
-import type { Operation } from '../../../models/model.js';
-import { IDLE, type Reconfigure } from '../../../sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
-import { majorityOf } from '../../kit/quorum.js';
-import type { Numbered } from '../../kit/retransmitter.js';
+import type { Reply, Request, Result } from '../../../core/models/client.js';
+import type { Operation } from '../../../core/models/model.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Numbered } from '../../../core/protocol/retransmitter.js';
+import { IDLE, type Reconfigure } from '../../../core/sim/membership.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { carryOut, type Entries, entryOf, newerThan } from './entries.js';
 import {
   type Copy,

@@ -1,6 +1,6 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Push } from './messages.js';
 import type { Held } from './objects/object-type.js';
 import type { Counts } from './objects/pn-counter.js';

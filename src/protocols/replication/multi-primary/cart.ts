@@ -1,7 +1,7 @@
-import { canonicalText, compareJson, isArray } from '../../../models/json.js';
-import type { Effect, Json, Model, Operation } from '../../../models/model.js';
-import { builtIn } from '../../../models/origin.js';
-import type { WorkloadDefinition } from '../../../workloads/workload.js';
+import { canonicalText, compareJson, isArray } from '../../../core/models/json.js';
+import type { Effect, Json, Model, Operation } from '../../../core/models/model.js';
+import { builtIn } from '../../../core/models/origin.js';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
 
 /** A set with add and remove operations: the shopping cart of DeCandia et al. 2007. */
 const cart: Model<readonly Json[]> = builtIn({

@@ -1,9 +1,9 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import { monotonicReads, readYourWrites } from '../../../checkers/session-guarantees.js';
-import type { Request } from '../../../models/client.js';
-import type { Distribution } from '../../../sim/random/distribution.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import { crashRecovery } from '../../kit/crash-recovery.js';
+import { progress } from '../../../core/checkers/liveness/progress.js';
+import { monotonicReads, readYourWrites } from '../../../core/checkers/session-guarantees.js';
+import type { Request } from '../../../core/models/client.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
+import type { Distribution } from '../../../core/sim/random/distribution.js';
 import { multiPrimaryBugs } from './bugs.js';
 import { cartWorkload } from './cart.js';
 import { LostUpdates } from './lost-updates.js';

@@ -1,9 +1,9 @@
-import type { Losses } from '../../../metrics/measured-protocol.js';
-import { canonicalText, isArray } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import type { Observations } from '../../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { Losses } from '../../../core/metrics/measured-protocol.js';
+import { canonicalText, isArray } from '../../../core/models/json.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Observations } from '../../../core/sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import { compareUpdates } from './objects/object-type.js';
 import { type LoggedUpdate, UpdateLog } from './update-log.js';
 import { joined, type Vector } from './vectors.js';

@@ -1,7 +1,7 @@
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
-import type { Listener } from '../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
+import type { Listener } from '../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import type { Held } from './objects/object-type.js';
 import { UpdateLog } from './update-log.js';
 import type { Vector } from './vectors.js';

@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
 
 export const multiPrimaryOptions = {
   resolve: {

@@ -1,8 +1,8 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Json } from '../../../models/model.js';
-import type { Handlers, Message, NodeId, Timeouts } from '../../../sim/message.js';
-import { type Host, Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { Json } from '../../../core/models/model.js';
+import type { Handlers, Message, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { type Host, Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import type { Digest, Known, MultiPrimaryMessage, News, Push } from './messages.js';
 import { type Held, merged, type ObjectType } from './objects/object-type.js';
 import { objectTypeOf } from './objects/registry.js';

@@ -1,7 +1,7 @@
-import { eachOf } from '../../../sim/each-of.js';
-import type { Hears, Listener } from '../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import { eachOf } from '../../../core/sim/each-of.js';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import type { Held, Update } from './objects/object-type.js';
 import { ownUpdates, type Vector } from './vectors.js';
 

@@ -1,7 +1,7 @@
-import type { Reply } from '../../../models/client.js';
-import type { NodeId } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import type { Reply } from '../../../core/models/client.js';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
 import type { Entry, Position, PrimaryBackupMessage, Replicate, ReplicateAck, Transfer } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 

@@ -1,6 +1,6 @@
-import type { Request } from '../../../models/client.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { Request } from '../../../core/models/client.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { Replica } from './replica.js';
 import { ViewService } from './view-service.js';
 

@@ -1,4 +1,4 @@
-import type { World } from '../../../sim/world.js';
+import type { World } from '../../../core/sim/world.js';
 import type { ViewState } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 

@@ -1,6 +1,6 @@
-import { givenCommand } from '../../../models/given-commands.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { GivenDefinition, StateFields, UnstartedServer } from '../../kit/examples.js';
+import { givenCommand } from '../../../core/models/given-commands.js';
+import type { GivenDefinition, StateFields, UnstartedServer } from '../../../core/protocol/examples.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Entry, firstView, type ViewState } from './messages.js';
 
 interface Written {

@@ -1,5 +1,5 @@
-import type { Cell, Log } from '../../../sim/disk/disk-types.js';
-import type { Host } from '../../../sim/node.js';
+import type { Cell, Log } from '../../../core/sim/disk/disk-types.js';
+import type { Host } from '../../../core/sim/node.js';
 import type { Entry, Ping } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 import { reportedPriority } from './priority.js';

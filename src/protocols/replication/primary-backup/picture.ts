@@ -1,7 +1,7 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Model } from '../../../models/model.js';
-import { plural } from '../../../text/quantities.js';
-import { replicationNarrator } from '../../kit/narrators.js';
+import { plural } from '../../../core/base/text/quantities.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { Model } from '../../../core/models/model.js';
+import { replicationNarrator } from '../../../core/protocol/narrators.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -9,9 +9,9 @@ import type {
   PicturedEvent,
   PicturedNode,
   PictureText,
-} from '../../kit/picture.js';
-import type { PictureDefinition } from '../../kit/picture-definition.js';
-import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
+} from '../../../core/protocol/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.js';
 import type { Entry } from './messages.js';
 
 /** Replicas report `view` and `committed`, and the view service reports `number`, `acknowledged` and `suspected`. */

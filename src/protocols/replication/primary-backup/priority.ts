@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
+import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Ping } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 

@@ -1,7 +1,7 @@
-import type { Reply } from '../../../models/client.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Reply } from '../../../core/models/client.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { type ArrivalWindow, deviationOf, deviationsAt, meanInterval } from '../../detection/shared/arrival-window.js';
 import { Arrivals } from '../../detection/shared/arrivals.js';
 import type { PrimaryBackupMessage } from './messages.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Suspicions } from '../../detection/shared/suspicions.js';
 import type { ViewState } from './messages.js';
 

@@ -1,9 +1,9 @@
-import type { Cell } from '../../../sim/disk/disk-types.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
-import type { Distribution } from '../../../sim/random/distribution.js';
-import { withinBounds } from '../../../sim/random/distributions.js';
-import { largestReachedBy, majorityOf } from '../../kit/quorum.js';
+import { largestReachedBy, majorityOf } from '../../../core/protocol/quorum.js';
+import type { Cell } from '../../../core/sim/disk/disk-types.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
+import type { Distribution } from '../../../core/sim/random/distribution.js';
+import { withinBounds } from '../../../core/sim/random/distributions.js';
 import type { View, ViewCopy, ViewState, ViewSync, ViewSyncAck } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 

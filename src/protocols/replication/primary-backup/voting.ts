@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
-import { majorityOf } from '../../kit/quorum.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
 import type { Beacon } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Claim, HandOff, Held, Query } from './messages.js';
 import { Replica } from './replica.js';
 import type { Entry } from './versions.js';

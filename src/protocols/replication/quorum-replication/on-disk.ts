@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import type { Hint } from './replica.js';
 import { compareVersions, type Entry } from './versions.js';
 

@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../kit/picture-definition.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
 import type { Entry } from './versions.js';
 
 /** The number of keys whose values are shown below a replica. */

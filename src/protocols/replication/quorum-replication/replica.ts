@@ -1,8 +1,8 @@
-import type { Reply, Request, Result } from '../../../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
-import { majorityOf } from '../../kit/quorum.js';
+import type { Reply, Request, Result } from '../../../core/models/client.js';
+import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import type { Claim, HandedOff, HandOff, Held, Query, QuorumMessage, Store, Stored } from './messages.js';
 import { hintName } from './on-disk.js';
 import type { QuorumOptions } from './options.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
 import type { ChannelMessage } from './messages.js';
 
 /** The state of a process's channels. Each array is indexed by peer. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import type { Position } from './channels.js';
 import type { ChannelMessage } from './messages.js';
 import { initialWallet, type Wallet } from './payments.js';

@@ -1,10 +1,10 @@
-import { linearizable } from '../../../checkers/linearizable.js';
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { Request } from '../../../models/client.js';
-import { asSeconds } from '../../../text/written-durations.js';
-import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import { crashRecovery } from '../../kit/crash-recovery.js';
-import type { Surroundings } from '../../kit/definition.js';
+import { asSeconds } from '../../../core/base/text/written-durations.js';
+import { linearizable } from '../../../core/checkers/linearizable.js';
+import { progress } from '../../../core/checkers/liveness/progress.js';
+import type { Request } from '../../../core/models/client.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
+import type { Surroundings } from '../../../core/protocol/definition.js';
 import { checkpointingBugs } from './bugs.js';
 import type { CheckpointingMessage } from './messages.js';
 import { checkpointingMetrics } from './metrics.js';

@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import type { Timing } from '../../kit/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { Timing } from '../../../core/protocol/timing.js';
 
 export const checkpointingOptions = {
   method: {

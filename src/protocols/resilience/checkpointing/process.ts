@@ -1,7 +1,7 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { Channels } from './channels.js';
 import type { Checkpoint } from './checkpoint.js';
 import type { ChannelMessage, CheckpointingMessage, Confirm, Marker, Payment, Saved } from './messages.js';

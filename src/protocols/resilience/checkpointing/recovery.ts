@@ -1,6 +1,6 @@
-import type { Request } from '../../../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Tally } from '../../../sim/tally.js';
+import type { Request } from '../../../core/models/client.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Tally } from '../../../core/sim/tally.js';
 import { leaderOf, nextEpoch, type Outline, outlineOf, recoveryLine, startOf } from './checkpoint.js';
 import type { CheckpointingMessage, Recover, Restore, Restored, Stopped } from './messages.js';
 import { type Input, Process } from './process.js';

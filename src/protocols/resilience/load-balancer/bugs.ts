@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { BugDefinition } from '../../kit/definition.js';
+import type { BugDefinition } from '../../../core/protocol/definition.js';
+import type { NodeId } from '../../../core/sim/message.js';
 import { type Backend, Balancer, type PendingRequest } from './balancer.js';
 import { Dns } from './dns.js';
 import { HealthChecks } from './health-checks.js';

@@ -1,6 +1,6 @@
-import { hashOf } from '../../../sim/hash.js';
-import type { NodeId } from '../../../sim/message.js';
-import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import { hashOf } from '../../../core/sim/hash.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
 import type { LoadBalancerOptions } from './options.js';
 
 /** The backend state that is passed to a balancing policy. */

@@ -1,8 +1,8 @@
-import type { Reply, Request } from '../../../models/client.js';
-import type { Reconfigure } from '../../../sim/membership.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
-import { type Host, Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.js';
+import type { Reconfigure } from '../../../core/sim/membership.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { type Host, Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import { HealthChecks } from './health-checks.js';
 import type { Check, Health } from './messages.js';
 import type { LoadBalancerOptions } from './options.js';

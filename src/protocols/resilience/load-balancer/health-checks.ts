@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { Host } from '../../../sim/node.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Host } from '../../../core/sim/node.js';
 import { Suspicions } from '../../detection/shared/suspicions.js';
 import type { LoadBalancerOptions } from './options.js';
 

@@ -1,10 +1,10 @@
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
-import type { Reply } from '../../../models/client.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
-import type { Listener } from '../../../sim/listening/listener.js';
-import type { Observations } from '../../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../sim/message.js';
-import type { World } from '../../../sim/world.js';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
+import type { Reply } from '../../../core/models/client.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.js';
+import type { Listener } from '../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../core/sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { World } from '../../../core/sim/world.js';
 import type { LoadBalancerOptions } from './options.js';
 
 /** The sampling interval for queue lengths. */

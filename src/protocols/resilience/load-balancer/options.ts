@@ -1,6 +1,6 @@
-import type { Model } from '../../../models/model.js';
-import type { Fields, ValuesOf } from '../../../options/fields.js';
-import type { Timing } from '../../kit/timing.js';
+import type { Model } from '../../../core/models/model.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { Timing } from '../../../core/protocol/timing.js';
 
 export const loadBalancerOptions = {
   policy: {

@@ -1,8 +1,8 @@
-import type { Operation } from '../../../models/model.js';
-import type { Reconfigure } from '../../../sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
-import { Node } from '../../../sim/node.js';
-import type { Status } from '../../../sim/world.js';
+import type { Operation } from '../../../core/models/model.js';
+import type { Reconfigure } from '../../../core/sim/membership.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import { Node } from '../../../core/sim/node.js';
+import type { Status } from '../../../core/sim/world.js';
 import type { Check, Done, Health, Standing, Work } from './messages.js';
 import type { LoadBalancerOptions } from './options.js';
 

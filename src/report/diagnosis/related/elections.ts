@@ -1,4 +1,4 @@
-import type { RunViolation } from '../../../runner/result.js';
+import type { RunViolation } from '../../../core/runner/result.js';
 import type { Anchors } from '../anchors.js';
 import type { Disturbance } from '../relevant-faults.js';
 import type { Step } from '../step.js';

@@ -1,7 +1,7 @@
 // A report may say that a server lacks a value only if the value would have been visible in the server's data.
 
-import { DISK_WRITES } from '../../../models/durable-writes.js';
-import type { TraceRow } from '../../../runner/result.js';
+import { DISK_WRITES } from '../../../core/models/durable-writes.js';
+import type { TraceRow } from '../../../core/runner/result.js';
 import { changeOf } from '../../counterexample/disk-changes.js';
 import { fileRecordOf, isUnreached } from '../../processes/file-records.js';
 import { isControlSegment } from '../../processes/segments.js';

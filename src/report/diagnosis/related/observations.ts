@@ -1,4 +1,4 @@
-import type { RunViolation, TraceRow } from '../../../runner/result.js';
+import type { RunViolation, TraceRow } from '../../../core/runner/result.js';
 import { leavesOf } from '../../counterexample/message-fields.js';
 import type { Anchors } from '../anchors.js';
 import type { Disturbance } from '../relevant-faults.js';

@@ -1,8 +1,8 @@
 /** Compares what crashes leave with an independent enumeration of the legal states. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { CrashState } from '../../../../src/core/sim/disk/disk-health.js';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
-import type { CrashState } from '../../../../src/sim/disk/disk-health.js';
 import { sized } from '../../../size.js';
 import { directoryOf, legalStates, letterOf, type Operation, show } from './legal-states.js';
 import { Machine } from './machine.js';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.js';
+import { randomStream } from '../../../../src/core/sim/random/random.js';
 import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { matchesPath } from '../../../../src/sim/disk/path-pattern.js';
-import { randomStream } from '../../../../src/sim/random/random.js';
 import { sized } from '../../../size.js';
 import { Machine, textIn } from './machine.js';
 

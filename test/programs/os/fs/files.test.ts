@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { randomStream } from '../../../../src/core/sim/random/random.js';
 import { SystemError } from '../../../../src/programs/os/errno.js';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
 import { baseImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.js';
 import { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { randomStream } from '../../../../src/sim/random/random.js';
 import { Machine, textIn } from './machine.js';
 
 /** The different file contents that a crash leaves over many seeds. */

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { CrashState } from '../../../../src/core/sim/disk/disk-health.js';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
 import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.js';
 import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import type { CrashState } from '../../../../src/sim/disk/disk-health.js';
 import { sized } from '../../../size.js';
 import { Machine } from './machine.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { DiskWatcher } from '../../../../src/core/sim/disk/journal.js';
 import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.js';
 import { directoryImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.js';
-import type { DiskWatcher } from '../../../../src/sim/disk/journal.js';
 import { Machine, textIn } from './machine.js';
 import { codeOf, type Shell, shellAfter } from './shell.js';
 

@@ -1,7 +1,7 @@
 // Many crash states are legal, but a stored seed must leave the same one in every release.
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { drawOne, randomStream } from '../../../../src/sim/random/random.js';
+import { drawOne, randomStream } from '../../../../src/core/sim/random/random.js';
 import { codeOf, Shell } from './shell.js';
 
 const SEEDS = 150;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../../../src/core/runner/run.js';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
 import { LostCommits } from '../../../../src/protocols/commit/shared/properties/lost-commits.js';
-import { runSeed } from '../../../../src/runner/run.js';
-import { Sweep } from '../../../../src/runner/sweep/sweep.js';
-import { FakeWorld, id } from '../../../checkers/fake-world.js';
-import { scenariosOf } from '../../../runner/scenario-of.js';
+import { FakeWorld, id } from '../../../core/checkers/fake-world.js';
+import { scenariosOf } from '../../../core/runner/scenario-of.js';
 
 function sweepOf(protocol: string, rest: string, mix = 'transfer: 1') {
   const [scenario] = scenariosOf(`scenario: test

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { bank } from '../../../../src/models/bank.js';
-import { listAppend } from '../../../../src/models/list-append.js';
-import type { Model, Operation } from '../../../../src/models/model.js';
+import { bank } from '../../../../src/core/models/bank.js';
+import { listAppend } from '../../../../src/core/models/list-append.js';
+import type { Model, Operation } from '../../../../src/core/models/model.js';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import { openingOf, partitionOf } from '../../../../src/protocols/commit/shared/partition.js';
-import type { NodeId } from '../../../../src/sim/message.js';
 
 const participants = [1, 2, 3].map((node) => node as NodeId);
 const accounts = partitionOf(bank as unknown as Model);

@@ -1,4 +1,6 @@
-import { bank } from '../../../../src/models/bank.js';
+import { bank } from '../../../../src/core/models/bank.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
 import type { CommitMessage, Execute } from '../../../../src/protocols/commit/shared/messages.js';
 import { commitOptions } from '../../../../src/protocols/commit/shared/options.js';
 import { ThreePhaseCoordinator } from '../../../../src/protocols/commit/three-phase-commit/coordinator.js';
@@ -6,8 +8,6 @@ import { ThreePhaseParticipant } from '../../../../src/protocols/commit/three-ph
 import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
 import { twoPhaseOptions } from '../../../../src/protocols/commit/two-phase-commit/options.js';
 import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 export function id(node: number): NodeId {

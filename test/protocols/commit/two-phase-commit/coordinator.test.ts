@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EXTRA_LOAD_SESSIONS } from '../../../../src/models/extra-load.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.js';
 import type { Execute } from '../../../../src/protocols/commit/shared/messages.js';
 import { ask, decision, id, readAll, Site, T, transferWithin } from '../shared/sites.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import type { Decision, DecisionAck, DecisionRequest } from '../../../../src/protocols/commit/shared/messages.js';
 import type { Transaction } from '../../../../src/protocols/commit/shared/transaction.js';
 import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
 import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import type { NodeId } from '../../../../src/sim/message.js';
 import { violatedBy } from './variants.js';
 
 /** Textbook presumed abort, which forgets a transaction after the last acknowledgement. */

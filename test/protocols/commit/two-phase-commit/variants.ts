@@ -1,9 +1,9 @@
+import type { NodeClass } from '../../../../src/core/protocol/definition.js';
+import { runSeed } from '../../../../src/core/runner/run.js';
 import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
 import { twoPhaseCommit } from '../../../../src/protocols/commit/two-phase-commit/index.js';
 import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import type { NodeClass } from '../../../../src/protocols/kit/definition.js';
-import { runSeed } from '../../../../src/runner/run.js';
-import { scenariosOf } from '../../../runner/scenario-of.js';
+import { scenariosOf } from '../../../core/runner/scenario-of.js';
 
 interface Variant {
   readonly coordinator?: NodeClass;

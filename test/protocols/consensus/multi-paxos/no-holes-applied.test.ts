@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { noHolesApplied } from '../../../../src/protocols/consensus/multi-paxos/properties/no-holes-applied.js';
-import { id, Trial } from '../../../checkers/fake-world.js';
+import { id, Trial } from '../../../core/checkers/fake-world.js';
 
 const applies = (trial: Trial, node: number, index: number, sequence = index) =>
   trial.tell('onApply', id(node), { index, session: 3, sequence, duplicate: false });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../../../src/models/client.js';
+import type { Reply } from '../../../../src/core/models/client.js';
 import type {
   Accepted,
   Decided,

@@ -1,12 +1,12 @@
-import { register } from '../../../../src/models/register.js';
+import { register } from '../../../../src/core/models/register.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
+import { uniform } from '../../../../src/core/sim/random/distributions.js';
+import type { Status } from '../../../../src/core/sim/world.js';
 import type { Command, MultiPaxosMessage, SlotVote } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
 import { MultiPaxos } from '../../../../src/protocols/consensus/multi-paxos/multi-paxos.js';
 import { type MultiPaxosOptions, multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.js';
 import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
-import { uniform } from '../../../../src/sim/random/distributions.js';
-import type { Status } from '../../../../src/sim/world.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS = {

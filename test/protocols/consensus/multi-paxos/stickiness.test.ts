@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Promised } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { hardCase } from '../../../runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.js';
 import { ballot, command, ReplicaByHand } from './replica.js';
 
 const MIN_TIMEOUT = 150_000;

@@ -1,11 +1,11 @@
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
+import { constant, uniform } from '../../../../src/core/sim/random/distributions.js';
+import type { Status } from '../../../../src/core/sim/world.js';
 import type { PaxosMessage } from '../../../../src/protocols/consensus/paxos/messages.js';
 import { paxosOptions } from '../../../../src/protocols/consensus/paxos/options.js';
 import { Paxos } from '../../../../src/protocols/consensus/paxos/paxos.js';
 import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
-import { constant, uniform } from '../../../../src/sim/random/distributions.js';
-import type { Status } from '../../../../src/sim/world.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../../../src/features/lessons/witness.js';
-import { runSeed } from '../../../../src/runner/run.js';
+import { runSeed } from '../../../../src/core/runner/run.js';
+import { scenarioOf } from '../../../../src/tools/lessons/witness.js';
 import { sized } from '../../../size.js';
 
 function withQuorums(use: string, promises: number, votes: number, fields: string) {

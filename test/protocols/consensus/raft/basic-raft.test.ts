@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../../../src/core/runner/run.js';
 import { BasicRaft } from '../../../../src/protocols/consensus/raft/basic-raft.js';
 import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { runSeed } from '../../../../src/runner/run.js';
-import { scenariosOf } from '../../../runner/scenario-of.js';
+import { scenariosOf } from '../../../core/runner/scenario-of.js';
 
 /** Raft with only the algorithm of Figure 2. No node sends the messages of the extensions. */
 const basicRaft = { ...raft, node: BasicRaft };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/runner/result.js';
-import { runSeed } from '../../../../src/runner/run.js';
-import { Sweep } from '../../../../src/runner/sweep/sweep.js';
-import { hardCase, type Recorded, scenariosOf } from '../../../runner/scenario-of.js';
+import type { TraceRow } from '../../../../src/core/runner/result.js';
+import { runSeed } from '../../../../src/core/runner/run.js';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
+import { hardCase, type Recorded, scenariosOf } from '../../../core/runner/scenario-of.js';
 
 /** Three members, and the learner n4 from 500 ms. */
 const withLearner = (...faults: readonly string[]) =>

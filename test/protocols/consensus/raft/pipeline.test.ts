@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, AppendEntriesReply } from '../../../../src/protocols/consensus/raft/messages.js';
-import { hardCase } from '../../../runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.js';
 import { appendEntries, CLIENT, entry, request, Server } from './server.js';
 
 const options = { pipeline: true, maxInflight: 3, batch: 1 };

@@ -1,6 +1,11 @@
-import type { Request } from '../../../../src/models/client.js';
-import type { Operation } from '../../../../src/models/model.js';
-import { register } from '../../../../src/models/register.js';
+import type { Request } from '../../../../src/core/models/client.js';
+import type { Operation } from '../../../../src/core/models/model.js';
+import { register } from '../../../../src/core/models/register.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import type { Reconfigure } from '../../../../src/core/sim/membership.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
+import { uniform } from '../../../../src/core/sim/random/distributions.js';
+import type { Status } from '../../../../src/core/sim/world.js';
 import type {
   AppendEntries,
   Entry,
@@ -9,11 +14,6 @@ import type {
 } from '../../../../src/protocols/consensus/raft/messages.js';
 import { raftOptions } from '../../../../src/protocols/consensus/raft/options.js';
 import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import type { Reconfigure } from '../../../../src/sim/membership.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
-import { uniform } from '../../../../src/sim/random/distributions.js';
-import type { Status } from '../../../../src/sim/world.js';
 import { FakeHost } from '../../fake-host.js';
 
 /** Options that disable all extensions to Figure 2. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/checkers/property.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../../src/models/extra-load.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.js';
+import type { Message } from '../../../../src/core/sim/message.js';
 import { type Ballot, epochOf } from '../../../../src/protocols/consensus/shared/ballot.js';
 import { agreement } from '../../../../src/protocols/consensus/shared/properties/agreement.js';
 import { learnOnlyChosen } from '../../../../src/protocols/consensus/shared/properties/learn-only-chosen.js';
@@ -10,8 +11,7 @@ import { promiseKept } from '../../../../src/protocols/consensus/shared/properti
 import { proposalIsSafe } from '../../../../src/protocols/consensus/shared/properties/proposal-is-safe.js';
 import { validity } from '../../../../src/protocols/consensus/shared/properties/validity.js';
 import type { Value, Vote } from '../../../../src/protocols/consensus/shared/vote.js';
-import type { Message } from '../../../../src/sim/message.js';
-import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
 
 const ballot = (round: number, node: number): Ballot => ({ round, node: id(node) });
 const command = (sequence: number) =>

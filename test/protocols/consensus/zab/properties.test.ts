@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/checkers/property.js';
-import { counter } from '../../../../src/models/counter.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
+import { counter } from '../../../../src/core/models/counter.js';
 import type { AckEpoch, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
 import { agreement } from '../../../../src/protocols/consensus/zab/properties/agreement.js';
 import { committedIsDurable } from '../../../../src/protocols/consensus/zab/properties/committed-is-durable.js';
@@ -12,7 +12,7 @@ import { mostRecentHistory } from '../../../../src/protocols/consensus/zab/prope
 import { primaryIntegrity } from '../../../../src/protocols/consensus/zab/properties/primary-integrity.js';
 import { primaryOrder } from '../../../../src/protocols/consensus/zab/properties/primary-order.js';
 import { totalOrder } from '../../../../src/protocols/consensus/zab/properties/total-order.js';
-import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
 
 /** Checks a property against three servers. */
 class Servers extends Trial {

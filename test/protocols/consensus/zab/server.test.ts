@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { counter } from '../../../../src/models/counter.js';
+import { counter } from '../../../../src/core/models/counter.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
 import type { Propose, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
 import { zabOptions } from '../../../../src/protocols/consensus/zab/options.js';
 import { Zab } from '../../../../src/protocols/consensus/zab/zab.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import { phiAccrualOptions } from '../../../../src/protocols/detection/phi-accrual/options.js';
 import { PhiAccrual } from '../../../../src/protocols/detection/phi-accrual/phi-accrual.js';
-import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 const [own, other] = [0 as NodeId, 1 as NodeId];

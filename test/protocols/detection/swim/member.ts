@@ -1,7 +1,7 @@
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
 import type { SwimMessage, Update } from '../../../../src/protocols/detection/swim/messages.js';
 import { swimOptions } from '../../../../src/protocols/detection/swim/options.js';
 import { Swim } from '../../../../src/protocols/detection/swim/swim.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS = {

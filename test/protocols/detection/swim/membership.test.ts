@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PingAck } from '../../../../src/protocols/detection/swim/messages.js';
 import { incarnationOrder } from '../../../../src/protocols/detection/swim/properties/incarnation-order.js';
-import { Trial } from '../../../checkers/fake-world.js';
+import { Trial } from '../../../core/checkers/fake-world.js';
 import { alive, dead, id, MemberByHand, suspect } from './member.js';
 
 describe('membership updates (Das et al. 2002, section 4.2)', () => {

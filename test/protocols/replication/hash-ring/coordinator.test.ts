@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { register } from '../../../../src/models/register.js';
+import { register } from '../../../../src/core/models/register.js';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import { Coordinator } from '../../../../src/protocols/replication/hash-ring/coordinator.js';
 import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
 import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
-import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS: Partial<HashRingOptions> = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Request } from '../../../../src/models/client.js';
-import { register } from '../../../../src/models/register.js';
+import type { Request } from '../../../../src/core/models/client.js';
+import { register } from '../../../../src/core/models/register.js';
 import { carryOut, newerThan } from '../../../../src/protocols/replication/hash-ring/entries.js';
 
 const request = (session: number, f: string, value: number | null): Request => ({

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
 import { handoverOrder } from '../../../../src/protocols/replication/hash-ring/properties/handover-order.js';
-import type { NodeId } from '../../../../src/sim/message.js';
-import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
 
 const coordinator = id(2);
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Request } from '../../../../src/models/client.js';
-import { register } from '../../../../src/models/register.js';
+import type { Request } from '../../../../src/core/models/client.js';
+import { register } from '../../../../src/core/models/register.js';
+import type { NodeId } from '../../../../src/core/sim/message.js';
 import { type Layout, NO_LAYOUT } from '../../../../src/protocols/replication/hash-ring/messages.js';
 import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
 import { Replica } from '../../../../src/protocols/replication/hash-ring/replica.js';
-import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
 const OPTIONS: Partial<HashRingOptions> = {

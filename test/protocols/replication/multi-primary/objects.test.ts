@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { register } from '../../../../src/models/register.js';
+import { register } from '../../../../src/core/models/register.js';
+import { randomStream } from '../../../../src/core/sim/random/random.js';
 import { cartWorkload } from '../../../../src/protocols/replication/multi-primary/cart.js';
 import { lastWriter } from '../../../../src/protocols/replication/multi-primary/objects/last-writer.js';
 import {
@@ -11,8 +12,7 @@ import { orSet } from '../../../../src/protocols/replication/multi-primary/objec
 import { pnCounter } from '../../../../src/protocols/replication/multi-primary/objects/pn-counter.js';
 import { siblings } from '../../../../src/protocols/replication/multi-primary/objects/siblings.js';
 import { advanced } from '../../../../src/protocols/replication/multi-primary/vectors.js';
-import { randomStream } from '../../../../src/sim/random/random.js';
-import { id } from '../../../checkers/fake-world.js';
+import { id } from '../../../core/checkers/fake-world.js';
 
 /** Replicas of one object, which a test updates and merges directly. */
 class Replicas {

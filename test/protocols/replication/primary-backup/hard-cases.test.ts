@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { RunResult, TraceRow } from '../../../../src/core/runner/result.js';
 import type { Transfer } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import type { RunResult, TraceRow } from '../../../../src/runner/result.js';
-import { hardCase } from '../../../runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.js';
 
 const longestOutage = ({ metrics }: RunResult) =>
   Math.max(...(metrics['longest-outage'] ?? []).map(({ value }) => value ?? Number.POSITIVE_INFINITY));

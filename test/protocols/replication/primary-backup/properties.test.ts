@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/checkers/property.js';
-import { counter } from '../../../../src/models/counter.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
+import { counter } from '../../../../src/core/models/counter.js';
 import type { Entry } from '../../../../src/protocols/replication/primary-backup/messages.js';
 import { acknowledgedSurvives } from '../../../../src/protocols/replication/primary-backup/properties/acknowledged-survives.js';
 import { promoteOnlyCurrent } from '../../../../src/protocols/replication/primary-backup/properties/promote-only-current.js';
 import { singlePrimary } from '../../../../src/protocols/replication/primary-backup/properties/single-primary.js';
-import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
 import { entries } from './by-hand.js';
 
 /** Checks a property against three replicas and a client with session 7. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
 import type {
   Ping,
   Position,
@@ -7,7 +8,6 @@ import type {
   Transfer,
   View,
 } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import { CLIENT, command, entries, id, ReplicaByHand } from './by-hand.js';
 
 describe('an update (Budhiraja et al. 1993, section 4)', () => {

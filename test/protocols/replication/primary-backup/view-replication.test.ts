@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import { uniform } from '../../../../src/core/sim/random/distributions.js';
 import {
   firstView,
   type ViewCopy,
   type ViewSync,
   type ViewSyncAck,
 } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
-import { uniform } from '../../../../src/sim/random/distributions.js';
 import { id, ServiceByHand } from './by-hand.js';
 
 /** The second of five members, whose ballots are 6, 11 and so on. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
 import type { PingRequest, View } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import { id, type Options, ServiceByHand } from './by-hand.js';
 
 const dead = (given: Options = {}) => new ServiceByHand(given).settled().silence(120, 1, 2);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { Message, NodeId } from '../../../../src/core/sim/message.js';
 import type { Held, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.js';
 import { quorumOptions } from '../../../../src/protocols/replication/quorum-replication/options.js';
 import { Replica } from '../../../../src/protocols/replication/quorum-replication/replica.js';
 import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.js';
-import type { Message, NodeId } from '../../../../src/sim/message.js';
-import { id } from '../../../checkers/fake-world.js';
+import { id } from '../../../core/checkers/fake-world.js';
 import { FakeHost } from '../../fake-host.js';
 
 const CLIENT = id(9);

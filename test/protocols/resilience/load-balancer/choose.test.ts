@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../../../src/core/sim/message.js';
+import { randomStream } from '../../../../src/core/sim/random/random.js';
 import { type Candidate, choose, setShares } from '../../../../src/protocols/resilience/load-balancer/choose.js';
 import type { LoadBalancerOptions } from '../../../../src/protocols/resilience/load-balancer/options.js';
-import type { NodeId } from '../../../../src/sim/message.js';
-import { randomStream } from '../../../../src/sim/random/random.js';
 
 function server(
   node: number,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/checkers/property.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
 import { neverAllEjected } from '../../../../src/protocols/resilience/load-balancer/properties/never-all-ejected.js';
 import { servedOnce } from '../../../../src/protocols/resilience/load-balancer/properties/served-once.js';
-import { FakeWorld, Trial } from '../../../checkers/fake-world.js';
+import { FakeWorld, Trial } from '../../../core/checkers/fake-world.js';
 
 const BALANCER = 0;
 const SERVER = 1;

@@ -1,4 +1,4 @@
-import { parseRequestLine, parseStatusLine } from '../../../../text/http-lines.js';
+import { parseRequestLine, parseStatusLine } from '../../../../core/base/text/http-lines.js';
 import { Buffer } from '../buffer.js';
 
 export interface Head {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { loadTsconfigReader } from '../../../../environment/build-tools.js';
-import { isInstalled } from '../../../../environment/files.js';
+import { loadTsconfigReader } from '../../../../io/build-tools.js';
+import { isInstalled } from '../../../../io/files.js';
 import { ancestorsOf, remembering } from '../project.js';
 import { ANY_STEM } from './input-state.js';
 import type { VisitedPaths } from './visited-paths.js';

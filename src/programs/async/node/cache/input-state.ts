@@ -1,8 +1,8 @@
 import { type Dirent, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashOf } from '../../../../environment/build-identity.js';
-import { fingerprintOf, stampOf } from '../../../../environment/file-stamps.js';
-import { isInstalled } from '../../../../environment/files.js';
+import { hashOf } from '../../../../io/build-identity.js';
+import { fingerprintOf, stampOf } from '../../../../io/file-stamps.js';
+import { isInstalled } from '../../../../io/files.js';
 import { type NodeImport, resolveInNode } from '../node-imports.js';
 
 /** Everything on disk that can affect a bundle. */

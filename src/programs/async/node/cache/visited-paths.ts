@@ -1,5 +1,5 @@
 import { basename, dirname, join } from 'node:path';
-import { kindOf } from '../../../../environment/files.js';
+import { kindOf } from '../../../../io/files.js';
 import { remembering } from '../project.js';
 import { ANY_STEM, entriesMatching, type Inputs, realPathOf, stemOf } from './input-state.js';
 

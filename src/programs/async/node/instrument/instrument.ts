@@ -1,6 +1,6 @@
 import { TraceMap } from '@jridgewell/trace-mapping';
 import type { AnyNode, AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
-import { loadWalker } from '../../../../environment/build-tools.js';
+import { loadWalker } from '../../../../io/build-tools.js';
 import type { ProgramInfo } from '../../port.js';
 import { Bindings, nameOf, parse } from '../bindings.js';
 import { type Edit, insertion } from '../edits.js';

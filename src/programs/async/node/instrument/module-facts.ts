@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { isFile, isInstalled } from '../../../../environment/files.js';
-import { isTypeScript } from '../../../../environment/imports.js';
+import { isFile, isInstalled } from '../../../../io/files.js';
+import { isTypeScript } from '../../../../io/imports.js';
 import { filesInCycles } from '../cyclic-enums.js';
 import { VIRTUAL } from '../modules.js';
 import { pathInProject, projectRoot } from '../project.js';

@@ -1,7 +1,7 @@
 // The bundle is in strict mode, as ES modules are. A CommonJS module without 'use strict' must run in sloppy mode, so
 // its code is moved out of the bundle's function. Any variables that it needs from the bundle are passed as arguments.
 import type { AnyNode, Statement } from 'acorn';
-import { loadParser } from '../../../../environment/build-tools.js';
+import { loadParser } from '../../../../io/build-tools.js';
 import type { ProgramInfo } from '../../port.js';
 import { nameOf } from '../bindings.js';
 import { applyEdits, type Edit } from '../edits.js';

@@ -1,6 +1,6 @@
 /** Writes the state of a stopped process in the format of Linux's core dumps; see core(5) and elf(5). */
 import { readFileSync, readlinkSync } from 'node:fs';
-import type { CoreDump, SparseFile } from '../../../../sim/process/programs.js';
+import type { CoreDump, SparseFile } from '../../../../core/sim/process/programs.js';
 import { PAGE, type Region, regionsOf, touchedRanges } from '../tracing/address-space.js';
 import type { Ptrace } from '../tracing/ptrace.js';
 import { isInMemory } from './backtrace.js';

@@ -1,6 +1,6 @@
 /** The supervisor's own system calls, which it makes through the FFI package koffi. */
 import { join } from 'node:path';
-import { packageRoot } from '../../../../environment/package-root.js';
+import { packageRoot } from '../../../../io/package-root.js';
 import * as C from '../../abi/constants.js';
 
 export const SYS = {

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs';
-import type { CoreDump } from '../../../../sim/process/programs.js';
+import type { CoreDump } from '../../../../core/sim/process/programs.js';
 import { LimitExceeded } from '../../../os/errno.js';
 import type { Backing, Launch, MemoryFiles, ProcessIdentity, TracedThread, Tracer } from '../../tracer.js';
 import { LAUNCHER } from '../guest/images.js';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { userCode } from '../../../../environment/load-settings.js';
+import { userCode } from '../../../../io/load-settings.js';
 import { LimitExceeded } from '../../../os/errno.js';
 import * as C from '../../abi/constants.js';
 import { SharedRanges } from '../../files/shared-ranges.js';

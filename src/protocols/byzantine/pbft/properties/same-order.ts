@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 
 /** The first execution of a sequence number. */
 interface First {

@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { hashOf } from '../../../../sim/hash.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { Signed } from '../../../../sim/signatures.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { hashOf } from '../../../../core/sim/hash.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { Signed } from '../../../../core/sim/signatures.js';
 import { digestOf } from '../certificates.js';
 import type { Certificate, Opening, PrePrepare, StableCheckpoint } from '../messages.js';
 

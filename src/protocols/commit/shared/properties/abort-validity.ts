@@ -1,9 +1,9 @@
-import type { Begun, Decided, TransactionId } from '../../../../checkers/atomic-commit.js';
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
-import { transactionName } from '../../../../text/transaction-name.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.js';
+import type { Begun, Decided, TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { reportViolation } from '../../../../core/checkers/property.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import { DECIDED, Ledger } from './ledger.js';
 
 /** @internal Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */

@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Log } from '../../../../sim/disk/disk-types.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
-import { transactionName } from '../../../../text/transaction-name.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Log } from '../../../../core/sim/disk/disk-types.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { CoordinatorRecord, ParticipantRecord } from '../records.js';
 
 /**

@@ -1,5 +1,5 @@
-import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { transactionName } from '../../../../text/transaction-name.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.js';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 

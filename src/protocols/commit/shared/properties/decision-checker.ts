@@ -1,6 +1,6 @@
-import type { Decided } from '../../../../checkers/atomic-commit.js';
-import type { Moment, PropertyContext } from '../../../../checkers/property.js';
-import type { Hears } from '../../../../sim/listening/listener.js';
+import type { Decided } from '../../../../core/checkers/atomic-commit.js';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
+import type { Hears } from '../../../../core/sim/listening/listener.js';
 import { type FirmDecision, Ledger } from './ledger.js';
 
 /** Base class for properties that check each decision in order, as soon as it is firm (see `Ledger`). */

@@ -1,10 +1,10 @@
-import type { Decided, Outcome, TransactionId } from '../../../../checkers/atomic-commit.js';
-import type { Subject } from '../../../../checkers/property.js';
-import type { Log } from '../../../../sim/disk/disk-types.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { Decided, Outcome, TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import type { Subject } from '../../../../core/checkers/property.js';
+import type { Log } from '../../../../core/sim/disk/disk-types.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { CommitMessage, Decision, Vote } from '../messages.js';
 import type { OfTransaction } from '../observations.js';
 

@@ -1,9 +1,9 @@
-import type { Decided, TransactionId } from '../../../../checkers/atomic-commit.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
-import { transactionName } from '../../../../text/transaction-name.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.js';
+import type { Decided, TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import type { Accessed } from '../observations.js';
 import type { AfterImages, ParticipantRecord } from '../records.js';
 import { takeOut } from '../short-lists.js';

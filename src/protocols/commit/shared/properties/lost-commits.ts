@@ -1,7 +1,7 @@
-import type { TransactionId } from '../../../../checkers/atomic-commit.js';
-import type { Losses } from '../../../../metrics/measured-protocol.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import type { Losses } from '../../../../core/metrics/measured-protocol.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { CommitMessage } from '../messages.js';
 import type { ParticipantRecord } from '../records.js';
 

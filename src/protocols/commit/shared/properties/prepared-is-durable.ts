@@ -1,8 +1,8 @@
-import type { TransactionId } from '../../../../checkers/atomic-commit.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
-import { transactionName } from '../../../../text/transaction-name.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.js';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Vote } from '../messages.js';
 import type { Accessed } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';

@@ -1,8 +1,8 @@
-import type { TransactionId } from '../../../../checkers/atomic-commit.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { Accessed } from '../observations.js';
 
 /** The writes to one account on one node. */

@@ -1,6 +1,6 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { type Ballot, isSameBallot } from '../../shared/ballot.js';
 import { VotesCast } from '../../shared/properties/votes-cast.js';
 import type { Accept } from '../messages.js';

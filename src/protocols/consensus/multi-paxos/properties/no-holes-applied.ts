@@ -3,12 +3,12 @@ import {
   type PropertyContext,
   type PropertyDefinition,
   reportViolation,
-} from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+} from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 
 interface Application extends Moment {
   readonly session: number;

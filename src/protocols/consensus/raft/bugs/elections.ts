@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../sim/message.js';
-import type { BugDefinition } from '../../../kit/definition.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { Raft } from '../raft.js';
 
 /** Counts replies instead of voters, so a duplicated reply counts as two votes. */

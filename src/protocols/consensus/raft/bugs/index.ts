@@ -1,4 +1,4 @@
-import type { BugDefinition } from '../../../kit/definition.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
 import { electionBugs } from './elections.js';
 import { membershipBugs } from './membership.js';
 import { persistenceBugs } from './persistence.js';

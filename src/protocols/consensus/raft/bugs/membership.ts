@@ -1,4 +1,4 @@
-import type { BugDefinition } from '../../../kit/definition.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
 import { type Change, type Configuration, MembershipChanges } from '../membership.js';
 import { Raft } from '../raft.js';
 

@@ -1,8 +1,8 @@
-import type { Reply, Request, Result } from '../../../../models/client.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { BugDefinition } from '../../../kit/definition.js';
-import { ForgetfulCell } from '../../../kit/forgetful-cell.js';
-import { ReplicatedMachine } from '../../../kit/replicated-machine.js';
+import type { Reply, Request, Result } from '../../../../core/models/client.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
+import { ForgetfulCell } from '../../../../core/protocol/forgetful-cell.js';
+import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { Raft } from '../raft.js';
 
 /** Keeps votedFor in memory, so a restart loses it. */

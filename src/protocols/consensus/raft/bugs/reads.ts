@@ -1,5 +1,5 @@
-import type { Request } from '../../../../models/client.js';
-import type { BugDefinition } from '../../../kit/definition.js';
+import type { Request } from '../../../../core/models/client.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
 import { Raft } from '../raft.js';
 import { Reads } from '../reads.js';
 

@@ -1,5 +1,5 @@
-import type { BugDefinition } from '../../../kit/definition.js';
-import { ReplicatedMachine } from '../../../kit/replicated-machine.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
+import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.js';
 import type { Entry } from '../messages.js';
 import { Raft } from '../raft.js';
 

@@ -1,4 +1,4 @@
-import type { BugDefinition } from '../../../kit/definition.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.js';
 import type { Snapshot } from '../messages.js';
 import { Raft } from '../raft.js';
 import { Snapshots } from '../snapshots.js';

@@ -2,7 +2,7 @@
 // order, so every history can be reordered term by term. The search goes backwards from the last term, and each
 // follower receives its entries as late as possible, because a shorter log can vote for more candidates. The search is
 // not exhaustive, so a failure proves nothing.
-import { majorityOf } from '../../../kit/quorum.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
 import {
   before,
   type GivenServer,

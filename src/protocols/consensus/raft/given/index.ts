@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../../sim/message.js';
-import type { GivenDefinition, UnstartedServer } from '../../../kit/examples.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import type { GivenDefinition, UnstartedServer } from '../../../../core/protocol/examples.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Entry } from '../messages.js';
 import { findHistory, SPARE_TERMS } from './history.js';
 import {

@@ -1,9 +1,9 @@
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { Configuration } from '../membership.js';
 import type { Entry } from '../messages.js';
 import { ServerDisks } from './server-disks.js';

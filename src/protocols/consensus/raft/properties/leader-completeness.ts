@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
-import { instant } from '../../../../text/quantities.js';
+import { instant } from '../../../../core/base/text/quantities.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Entry } from '../messages.js';
 import { CommittedPrefix } from './committed-prefix.js';
 

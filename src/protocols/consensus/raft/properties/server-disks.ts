@@ -1,6 +1,6 @@
-import type { Cell, Log } from '../../../../sim/disk/disk-types.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { Cell, Log } from '../../../../core/sim/disk/disk-types.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { Entry } from '../messages.js';
 
 /** The persistent state of a server. */

@@ -1,7 +1,7 @@
-import type { Disk } from '../../../../sim/disk/disk-types.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { Disk } from '../../../../core/sim/disk/disk-types.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import { type Configuration, withLearners } from '../membership.js';
 import type { Entry, Snapshot } from '../messages.js';
 

@@ -1,5 +1,5 @@
-import { type Handler, labelOf, type Reason, routine } from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
+import { type Handler, labelOf, type Reason, routine } from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
 import type { RaftMessage, RequestVoteReply } from '../messages.js';
 
 /** Explains why one server gives up its candidacy, or does not count a vote. */

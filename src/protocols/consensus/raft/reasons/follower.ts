@@ -8,8 +8,8 @@ import {
   routine,
   type TracedDisk,
   wait,
-} from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
+} from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
 import type { AppendEntries, AppendEntriesReply } from '../messages.js';
 import { termAt, termsOf } from './stored-terms.js';
 

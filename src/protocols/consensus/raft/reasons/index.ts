@@ -1,4 +1,4 @@
-import { type Explainer, type ExplainerContext, perServer } from '../../../kit/narration/reasons.js';
+import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.js';
 import { CandidateReasons } from './candidate.js';
 import { explainFollower } from './follower.js';
 import { LeaderReasons } from './leader.js';

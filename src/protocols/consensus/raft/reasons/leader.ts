@@ -1,5 +1,3 @@
-import { isReflectedIn, type Reconfigure } from '../../../../sim/membership.js';
-import type { NodeId } from '../../../../sim/message.js';
 import {
   breach,
   type ExplainerContext,
@@ -10,9 +8,11 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
-import { majorityOf } from '../../../kit/quorum.js';
+} from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import { isReflectedIn, type Reconfigure } from '../../../../core/sim/membership.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { AppendEntries, AppendEntriesReply, Entry, InstallSnapshotReply, RaftMessage } from '../messages.js';
 import { snapshotOf, termAt } from './stored-terms.js';
 

@@ -1,4 +1,4 @@
-import type { TracedDisk } from '../../../kit/narration/reasons.js';
+import type { TracedDisk } from '../../../../core/protocol/narration/reasons.js';
 import type { Entry, Snapshot } from '../messages.js';
 
 export const snapshotOf = (disk: TracedDisk) => disk.cells.get('snapshot') as Snapshot | null | undefined;

@@ -7,8 +7,8 @@ import {
   type Reason,
   step,
   type TracedDisk,
-} from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
+} from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
 import type { AppendEntries, PreVote, PreVoteReply, RequestVote, RequestVoteReply } from '../messages.js';
 import { termAt, termsOf } from './stored-terms.js';
 

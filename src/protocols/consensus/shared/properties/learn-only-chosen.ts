@@ -1,6 +1,6 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Hears } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Hears } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Learns } from '../observations.js';
 import { isSameValue, nameOfValue, type Value } from '../vote.js';
 import { VotesCast } from './votes-cast.js';

@@ -1,4 +1,4 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
 import { isSameValue } from '../vote.js';
 import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';

@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { reportViolation } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { type Ballot, compareBallots, epochOf } from '../ballot.js';
 import type { Given } from '../observations.js';
 import { quorumOf } from '../quorums.js';

@@ -1,5 +1,5 @@
-import type { Subject } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Subject } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
 import { VotesCast } from './votes-cast.js';
 
 function votesAmong(shared: readonly Listener[]): VotesCast {

@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../../models/extra-load.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../core/models/extra-load.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Given, Proposes } from '../observations.js';
 import { nameOfValue, type Value } from '../vote.js';
 import { CHOSEN } from './subjects.js';

@@ -1,10 +1,10 @@
-import type { Moment, PropertyContext } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
-import { isEqual } from '../../../../sim/plain-data.js';
-import type { World } from '../../../../sim/world.js';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
+import { isEqual } from '../../../../core/sim/plain-data.js';
+import type { World } from '../../../../core/sim/world.js';
 import { type Ballot, compareBallots, epochOf, isSameBallot } from '../ballot.js';
 import { quorumOf } from '../quorums.js';
 import { isSameValue, type Value, type Vote } from '../vote.js';

@@ -1,5 +1,5 @@
-import type { Moment } from '../../../../checkers/property.js';
-import type { World } from '../../../../sim/world.js';
+import type { Moment } from '../../../../core/checkers/property.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { Ballot } from '../ballot.js';
 import { nameOfValue } from '../vote.js';
 import type { CastVote } from './votes-cast.js';

@@ -1,9 +1,9 @@
-import type { PropertyContext } from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import type { Log } from '../../../../sim/disk/disk-types.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext } from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import type { Log } from '../../../../core/sim/disk/disk-types.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Transaction, Zxid } from '../messages.js';
 
 /** A broadcast or delivered transaction, identified by its zxid and its client command. */

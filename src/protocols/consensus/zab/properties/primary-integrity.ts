@@ -1,5 +1,5 @@
-import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
 
 /** Records when the primary of an epoch started broadcasting, and how much it had delivered by then. */

@@ -1,5 +1,5 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
 
 /** Checks local primary order within an epoch and global primary order across epochs. */

@@ -1,7 +1,7 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Hears } from '../../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Hears } from '../../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import type { Update } from '../messages.js';
 
 interface View extends Update {

@@ -1,7 +1,7 @@
-import type { PropertyContext } from '../../../../checkers/property.js';
-import type { Log } from '../../../../sim/disk/disk-types.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext } from '../../../../core/checkers/property.js';
+import type { Log } from '../../../../core/sim/disk/disk-types.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Entry } from '../messages.js';
 
 /** A configuration that a server has entered. */

@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { type Ballot, compareBallots, NO_BALLOT } from '../../../consensus/shared/ballot.js';
-import { majorityOf } from '../../../kit/quorum.js';
 import type { Accept, AcceptedConfiguration, Configuration, Decided } from '../messages.js';
 
 /** Checks the masters' Paxos messages against their persisted state. */

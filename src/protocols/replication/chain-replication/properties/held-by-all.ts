@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Ping } from '../messages.js';
 import { Chains, type Entered } from './chains.js';
 

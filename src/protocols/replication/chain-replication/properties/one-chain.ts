@@ -1,5 +1,5 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { Chains, type Entered } from './chains.js';
 
 class OneChain extends Chains {

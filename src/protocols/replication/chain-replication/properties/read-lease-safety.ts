@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
-import { duration } from '../../../../text/quantities.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import { duration } from '../../../../core/base/text/quantities.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
 import type { Configuration, Membership, Ping } from '../messages.js';
 import type { ChainOptions } from '../options.js';
 

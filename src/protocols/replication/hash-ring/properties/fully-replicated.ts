@@ -1,6 +1,6 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.js';
 
 /** The minimum interval between checks while some replica still lacks an acknowledged write. */

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.js';
 import { type Layout, NO_LAYOUT, type Range, replacedRanges } from '../messages.js';
 

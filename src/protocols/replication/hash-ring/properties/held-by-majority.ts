@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Reply } from '../../../../models/client.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Reply } from '../../../../core/models/client.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedWrites, layoutOf } from '../acknowledged-writes.js';
 import { rangeOf } from '../placement.js';
 

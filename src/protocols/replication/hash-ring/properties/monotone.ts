@@ -1,6 +1,6 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Hears } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Hears } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { type Layout, NO_LAYOUT } from '../messages.js';
 
 /** The event that is emitted when rebalancing has finished and every range is on its target replicas. */

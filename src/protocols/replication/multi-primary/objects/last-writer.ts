@@ -1,4 +1,4 @@
-import type { Json, Model } from '../../../../models/model.js';
+import type { Json, Model } from '../../../../core/models/model.js';
 import { compareUpdates, type ObjectType, type Update } from './object-type.js';
 
 /** The winning write, or null before the first write. */

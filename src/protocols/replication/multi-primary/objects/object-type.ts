@@ -1,6 +1,6 @@
-import { equalJson } from '../../../../models/json.js';
-import type { Json, Operation } from '../../../../models/model.js';
-import type { NodeId } from '../../../../sim/message.js';
+import { equalJson } from '../../../../core/models/json.js';
+import type { Json, Operation } from '../../../../core/models/model.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { joined, type Vector } from '../vectors.js';
 
 /** An update that a replica has accepted, in the form that is applied to an object. */

@@ -1,6 +1,6 @@
-import { canonicalText, compareJson } from '../../../../models/json.js';
-import type { Json } from '../../../../models/model.js';
-import type { NodeId } from '../../../../sim/message.js';
+import { canonicalText, compareJson } from '../../../../core/models/json.js';
+import type { Json } from '../../../../core/models/model.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { ObjectType } from './object-type.js';
 
 /**

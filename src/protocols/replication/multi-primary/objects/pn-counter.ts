@@ -1,4 +1,4 @@
-import type { Json } from '../../../../models/model.js';
+import type { Json } from '../../../../core/models/model.js';
 import type { ObjectType } from './object-type.js';
 
 /** The total that each session has added and subtracted. */

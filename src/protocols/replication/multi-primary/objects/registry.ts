@@ -1,4 +1,4 @@
-import type { Model } from '../../../../models/model.js';
+import type { Model } from '../../../../core/models/model.js';
 import type { MultiPrimaryOptions } from '../options.js';
 import { lastWriter } from './last-writer.js';
 import type { ObjectType } from './object-type.js';

@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import type { Reply } from '../../../../models/client.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import type { Reply } from '../../../../core/models/client.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Held } from '../objects/object-type.js';
 import type { TakenUpdate } from '../update-log.js';
 import { ownUpdates } from '../vectors.js';

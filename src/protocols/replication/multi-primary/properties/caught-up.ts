@@ -1,7 +1,7 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import { covers, joined, type Vector } from '../vectors.js';
 
 /** The updates that existed at the start of a liveness window, and the time by which every node had received them. */

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 import type { Held } from '../objects/object-type.js';
 import { covers, ownUpdates, type Vector } from '../vectors.js';
 

@@ -1,7 +1,7 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { canonicalText } from '../../../../models/json.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { canonicalText } from '../../../../core/models/json.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { type Held, haveSameValue, type ObjectType } from '../objects/object-type.js';
 import { objectTypeOf } from '../objects/registry.js';
 import type { MultiPrimaryOptions } from '../options.js';

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { canonicalText, compareJson } from '../../../../models/json.js';
-import type { Json } from '../../../../models/model.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { canonicalText, compareJson } from '../../../../core/models/json.js';
+import type { Json } from '../../../../core/models/model.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
 import type { Held } from '../objects/object-type.js';
 import { objectTypeOf } from '../objects/registry.js';
 import type { MultiPrimaryOptions } from '../options.js';

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { canonicalText } from '../../../../models/json.js';
-import type { Hears } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { canonicalText } from '../../../../core/models/json.js';
+import type { Hears } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { type Held, haveSameValue, merged as mergedBy, type ObjectType } from '../objects/object-type.js';
 import { objectTypeOf } from '../objects/registry.js';
 import type { MultiPrimaryOptions } from '../options.js';

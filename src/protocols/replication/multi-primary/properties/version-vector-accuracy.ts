@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Held } from '../objects/object-type.js';
 import { UpdateLog } from '../update-log.js';
 import type { Vector } from '../vectors.js';

@@ -1,7 +1,7 @@
-import { type Moment, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
+import { type Moment, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedUpdates } from './acknowledged-updates.js';
 
 /** Checks the disk of the most recent primary at the end of the run. */

@@ -1,7 +1,7 @@
-import type { Moment, PropertyContext } from '../../../../checkers/property.js';
-import type { LateResponse, Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
+import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Entry } from '../messages.js';
 
 interface Command {

@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../sim/message.js';
-import { instant } from '../../../../text/quantities.js';
+import { instant } from '../../../../core/base/text/quantities.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
 
 interface Update {
   readonly view: number;

@@ -1,4 +1,4 @@
-import { type Explainer, type ExplainerContext, perServer } from '../../../kit/narration/reasons.js';
+import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.js';
 import { ReplicaReasons } from './replica.js';
 import { ViewServiceReasons } from './view-service.js';
 

@@ -1,4 +1,4 @@
-import type { Reply } from '../../../../models/client.js';
+import type { Reply } from '../../../../core/models/client.js';
 import {
   breach,
   type ExplainerContext,
@@ -11,8 +11,8 @@ import {
   step,
   type TracedDisk,
   wait,
-} from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
+} from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
 import type { Entry, Replicate, ReplicateAck, View } from '../messages.js';
 
 const MAYBE_DEPOSED = 'in which it may no longer be the primary';

@@ -8,8 +8,8 @@ import {
   type Reason,
   step,
   wait,
-} from '../../../kit/narration/reasons.js';
-import type { PicturedEvent } from '../../../kit/picture.js';
+} from '../../../../core/protocol/narration/reasons.js';
+import type { PicturedEvent } from '../../../../core/protocol/picture.js';
 import type { Ping, ViewState } from '../messages.js';
 
 /** Explains why a member of the view service changes the view, or leaves it as it is. */

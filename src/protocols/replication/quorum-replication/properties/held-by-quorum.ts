@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Reply } from '../../../../models/client.js';
-import type { Json } from '../../../../models/model.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Reply } from '../../../../core/models/client.js';
+import type { Json } from '../../../../core/models/model.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedWrites, versionOf, versionWith } from '../acknowledged-writes.js';
 import { hintName } from '../on-disk.js';
 import type { QuorumOptions } from '../options.js';

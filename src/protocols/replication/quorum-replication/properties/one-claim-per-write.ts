@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Claim, Held } from '../messages.js';
 
 /**

@@ -1,8 +1,8 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { commandName } from '../../../../checkers/state-machine-safety.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
-import { majorityOf } from '../../../kit/quorum.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { commandName } from '../../../../core/checkers/state-machine-safety.js';
+import { majorityOf } from '../../../../core/protocol/quorum.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Claim, Store } from '../messages.js';
 import type { QuorumOptions } from '../options.js';
 import type { Entry } from '../versions.js';

@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { canonicalText } from '../../../../models/json.js';
-import type { Json } from '../../../../models/model.js';
-import type { LateResponse, Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { canonicalText } from '../../../../core/models/json.js';
+import type { Json } from '../../../../core/models/model.js';
+import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { AcknowledgedWrites, versionOf } from '../acknowledged-writes.js';
 import type { Store } from '../messages.js';
 import { compareVersions, type Entry, formatVersion, type Version } from '../versions.js';

@@ -1,7 +1,7 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
-import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import { AcknowledgedWrites } from '../acknowledged-writes.js';
 import type { Query } from '../messages.js';
 import { compareVersions, type Entry, formatVersion, type Version } from '../versions.js';

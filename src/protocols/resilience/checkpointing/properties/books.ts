@@ -1,8 +1,8 @@
-import type { Moment } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { Moment } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import { INITIAL_BALANCE } from '../payments.js';
 
 /** Obsolete ledger entries are pruned only once the number of entries reaches this threshold. */

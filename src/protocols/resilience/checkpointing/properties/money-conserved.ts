@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { NodeId } from '../../../../core/sim/message.js';
 import type { Checkpoint } from '../checkpoint.js';
 import type { ChannelMessage } from '../messages.js';
 import { INITIAL_BALANCE } from '../payments.js';

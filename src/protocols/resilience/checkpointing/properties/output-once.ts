@@ -1,9 +1,9 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Reply } from '../../../../models/client.js';
-import { eachOf } from '../../../../sim/each-of.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Reply } from '../../../../core/models/client.js';
+import { eachOf } from '../../../../core/sim/each-of.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Checkpoint } from '../checkpoint.js';
 
 interface Output extends Moment {

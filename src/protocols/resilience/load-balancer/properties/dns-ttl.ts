@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Reply } from '../../../../models/client.js';
-import type { Hears, Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Reply } from '../../../../core/models/client.js';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
 import type { LoadBalancerOptions } from '../options.js';
 
 interface CachedAddress {

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { MembershipChange, Reconfigure } from '../../../../sim/membership.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { MembershipChange, Reconfigure } from '../../../../core/sim/membership.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Standing } from '../messages.js';
 
 class GracefulDrain implements Listener {

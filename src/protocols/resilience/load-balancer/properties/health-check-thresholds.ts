@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
-import { plural } from '../../../../text/quantities.js';
+import { plural } from '../../../../core/base/text/quantities.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import { UNCOUNTED_ROUND } from '../health-checks.js';
 import type { Check, Health } from '../messages.js';
 import type { LoadBalancerOptions } from '../options.js';

@@ -1,7 +1,7 @@
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
-import type { World } from '../../../../sim/world.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
+import type { World } from '../../../../core/sim/world.js';
 import type { Health, Standing } from '../messages.js';
 
 /** A balancer's knowledge of one server. */

@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import type { Reply, Request } from '../../../../models/client.js';
-import { equalJson } from '../../../../models/json.js';
-import type { Json } from '../../../../models/model.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
-import type { Observations } from '../../../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
+import type { Reply, Request } from '../../../../core/models/client.js';
+import { equalJson } from '../../../../core/models/json.js';
+import type { Json } from '../../../../core/models/model.js';
+import type { Listener } from '../../../../core/sim/listening/listener.js';
+import type { Observations } from '../../../../core/sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../core/sim/message.js';
 import type { Done, Work } from '../messages.js';
 
 /** A request that a balancer has received. */

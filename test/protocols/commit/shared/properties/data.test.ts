@@ -3,7 +3,7 @@ import { appliedIsCommitted } from '../../../../../src/protocols/commit/shared/p
 import { lockedUntilDecided } from '../../../../../src/protocols/commit/shared/properties/locked-until-decided.js';
 import { preparedIsDurable } from '../../../../../src/protocols/commit/shared/properties/prepared-is-durable.js';
 import { serializable } from '../../../../../src/protocols/commit/shared/properties/serializable.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { CLIENT, Story } from './story.js';
 
 describe('prepared-is-durable', () => {

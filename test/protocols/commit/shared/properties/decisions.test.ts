@@ -5,7 +5,7 @@ import { agreement } from '../../../../../src/protocols/commit/shared/properties
 import { commitValidity } from '../../../../../src/protocols/commit/shared/properties/commit-validity.js';
 import { stability } from '../../../../../src/protocols/commit/shared/properties/stability.js';
 import { noneUncertain } from '../../../../../src/protocols/commit/three-phase-commit/none-uncertain.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { CLIENT, Story } from './story.js';
 
 describe('ac1-agreement', () => {

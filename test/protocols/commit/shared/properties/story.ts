@@ -1,5 +1,5 @@
-import type { PropertyDefinition } from '../../../../../src/checkers/property.js';
-import { FakeWorld, id, Trial } from '../../../../checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../../src/core/checkers/property.js';
+import { FakeWorld, id, Trial } from '../../../../core/checkers/fake-world.js';
 
 export const CLIENT = 4;
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { LivenessContext } from '../../../../../src/checkers/liveness/property.js';
+import type { LivenessContext } from '../../../../../src/core/checkers/liveness/property.js';
 import {
   blockingTermination,
   nonBlockingTermination,
   Termination,
 } from '../../../../../src/protocols/commit/shared/properties/termination.js';
-import { FakeWorld, id } from '../../../../checkers/fake-world.js';
+import { FakeWorld, id } from '../../../../core/checkers/fake-world.js';
 import { CLIENT } from './story.js';
 
 describe('ac5-termination', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { committedIsDurable } from '../../../../../src/protocols/consensus/raft/properties/committed-is-durable.js';
 import { leaderCompleteness } from '../../../../../src/protocols/consensus/raft/properties/leader-completeness.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { entry, membersFrom, Servers } from './servers.js';
 
 describe('committed-is-durable (sections 5.3 and 5.4.2)', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { electionSafety } from '../../../../../src/checkers/election-safety.js';
+import { electionSafety } from '../../../../../src/core/checkers/election-safety.js';
 import { electedByMajority } from '../../../../../src/protocols/consensus/raft/properties/elected-by-majority.js';
 import { leaseExclusive } from '../../../../../src/protocols/consensus/raft/properties/lease-exclusive.js';
 import { voteDurability } from '../../../../../src/protocols/consensus/raft/properties/vote-durability.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { entry, membersFrom, Servers } from './servers.js';
 
 describe('election-safety (Figure 3)', () => {

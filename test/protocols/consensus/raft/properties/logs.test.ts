@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { leaderAppendOnly } from '../../../../../src/protocols/consensus/raft/properties/leader-append-only.js';
 import { logMatching } from '../../../../../src/protocols/consensus/raft/properties/log-matching.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { entry, ofTerms, Servers } from './servers.js';
 
 describe('leader-append-only (Figure 3)', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { latestConfiguration } from '../../../../../src/protocols/consensus/raft/properties/latest-configuration.js';
 import { oneChangeAtATime } from '../../../../../src/protocols/consensus/raft/properties/one-change-at-a-time.js';
-import { id } from '../../../../checkers/fake-world.js';
+import { id } from '../../../../core/checkers/fake-world.js';
 import { entry, membersFrom, Servers } from './servers.js';
 
 describe('latest-configuration (thesis, section 4.1)', () => {

@@ -1,6 +1,6 @@
 // A PostgreSQL server as a node. The engine has one session, which the connections use one transaction at a time.
 
-import { ROLLBACK_ON_CLOSE } from '../../../../../text/log-lines.js';
+import { ROLLBACK_ON_CLOSE } from '../../../../../core/base/text/log-lines.js';
 import type { Labeller } from '../../../../os/net/tcp-interfaces.js';
 import type { PostgresOptions } from '../../../postgres-options.js';
 import type { AsyncNode } from '../../api.js';

@@ -1,0 +1,16 @@
+import { join } from 'node:path';
+import { invocation } from '../../../core/base/text/commands.js';
+import { quoted } from '../../../report/reproduce.js';
+import { type CreateLabOptions, createLab } from '../../../tools/labs/node/create-lab.js';
+import { bundledLabs } from '../../../tools/labs/node/lab.js';
+import { type ExitCode, exitCode } from '../../exit-code.js';
+import { warn } from '../../output/terminal.js';
+
+/** `splitbrain lab`: creates the folder for a programming lab. */
+export function labCommand(name: string, flags: CreateLabOptions): ExitCode {
+  const { directory, submit } = createLab(name, flags);
+  warn(`Wrote ${directory}. Read ${join(directory, 'README.md')}, then edit ${submit.join(' and ')}.`);
+  const lab = bundledLabs().includes(name) ? '' : ` --lab ${quoted(name)}`;
+  warn(`To see your points, run: ${invocation.program} grade ${quoted(directory)}${lab}`);
+  return exitCode.pass;
+}

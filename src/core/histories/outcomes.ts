@@ -1,0 +1,132 @@
+import { equalJson } from '../models/json.js';
+import type { Json } from '../models/model.js';
+import type { Outcome } from './parsed-event.js';
+import { shown, type Warnings } from './warnings.js';
+
+/** As the result of a write, these words say only that it succeeded. */
+const ACKNOWLEDGEMENTS = ['ok', 'true', 'success', 'succeeded', 'done', 'completed'];
+
+/**
+ * The accepted names for the outcome of a complete operation, without spaces, hyphens and underscores. A Boolean outcome
+ * is true if the operation succeeded.
+ */
+const NAMES: Readonly<Record<Outcome, readonly string[]>> = {
+  ok: [...ACKNOWLEDGEMENTS, 'successful', 'commit', 'committed', 'applied', 'acked', 'acknowledged'],
+  fail: ['fail', 'false', 'failed', 'failure', 'refused', 'rejected', 'abort', 'aborted', 'rollback', 'rolledback'],
+  info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'crashed', 'pending', 'indeterminate', 'indoubt'],
+};
+const outcomes: ReadonlyMap<string, Outcome> = new Map(
+  Object.entries(NAMES).flatMap(([outcome, names]) => names.map((name) => [name, outcome as Outcome] as const)),
+);
+
+/** What loggers write in an error field if there was no error. */
+const NO_ERROR = /^(|0|0\.0|-|\[\]|false|none|null|nil|<nil>|nan|ok)$/i;
+const TIMEOUT = /time[ds]?.?out|deadline/i;
+const OTHER_SUCCESS = /^(20[014]|y|yes)$/i;
+const OTHER_OUTCOME = /^(40[0489]|412|429|50[0234]|conflict|cancell?ed|denied|unavailable|err|n|no)$/i;
+const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist|no rows|: nil\b/i;
+/** Errors that say nothing about the state of the object. */
+const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broken pipe|\beof\b|cancel|closed/i;
+/** Errors after which the request may have arrived. A refused connection is not one of them. */
+const INTERRUPTED =
+  /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|lost|abort)|(clos|lost).*conn/i;
+
+/** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
+const UNDONE = /rolled.?back/i;
+
+export function outcomeNamed(word: unknown): Outcome | undefined {
+  if (typeof word !== 'string' && typeof word !== 'boolean') return undefined;
+  const text = String(word).toLowerCase();
+  return outcomes.get(text) ?? outcomes.get(text.replace(/[-_ ]/g, ''));
+}
+
+/** Whether a result is a word such as `ok` or `not found`, which describes the response instead of giving a value. */
+export function isStatusText(result: unknown): boolean {
+  return typeof result === 'string' && (outcomeNamed(result) !== undefined || NOT_FOUND.test(result));
+}
+
+/** Whether a write's result is more than an acknowledgement or an echo of its argument. */
+export function isInformative(result: unknown, argument: unknown): boolean {
+  if (result == null || result === '' || result === argument) return false;
+  const isAcknowledgement = typeof result !== 'object' && ACKNOWLEDGEMENTS.includes(String(result).toLowerCase());
+  return !isAcknowledgement && !equalJson(result as Json, (argument ?? null) as Json);
+}
+
+/** Says what a value of an unknown field would mean as an outcome, or returns null if it does not look like one. */
+export function resemblesOutcome(value: Json): 'success' | 'other' | null {
+  if (typeof value === 'object') return null;
+  const text = String(value);
+  if (outcomeNamed(text) === 'ok' || OTHER_SUCCESS.test(text)) return 'success';
+  return isStatusText(text) || TIMEOUT.test(text) || OTHER_OUTCOME.test(text) ? 'other' : null;
+}
+
+export function isError(error: Json | undefined): boolean {
+  return error !== undefined && !NO_ERROR.test(String(error));
+}
+
+/** Without an error, false may mean "rejected" or, as in Go's `value, ok`, "not found". */
+export function isBareFalse(status: Json | undefined, error: Json | undefined): boolean {
+  return isFalse(status) && !isError(error);
+}
+
+function isFalse(status: Json | undefined): boolean {
+  return status === false || (typeof status === 'string' && status.toLowerCase() === 'false');
+}
+
+/** Whether an error means that the client stopped waiting, or lost its connection. */
+function isInterruption(error: Json | undefined): boolean {
+  const text = JSON.stringify(error) ?? '';
+  return (TIMEOUT.test(text) || INTERRUPTED.test(text)) && !UNDONE.test(text);
+}
+
+/** Returns the outcome of an operation that has a response, or null if the record gives none. */
+export function outcomeOf(
+  status: Json | undefined,
+  error: Json | undefined,
+  line: number,
+  warnings: Warnings,
+): Outcome | null {
+  if ((status ?? '') === '') {
+    if (!isError(error)) return null;
+    if (NOT_FOUND.test(shown(error))) compareWithError('info', error, line, warnings);
+    else if (!TIMEOUT.test(shown(error)))
+      warnings[OF_TRANSPORT.test(shown(error)) ? 'add' : 'addDoubt'](
+        'only-error',
+        line,
+        `The error ${shown(error)} was taken as an unknown outcome. Add a field 'outcome' with ok, fail or info.`,
+      );
+    return 'info';
+  }
+  const outcome = outcomeNamed(status);
+  if (outcome === undefined)
+    throw new Error(`expected the operation's outcome to be ok, fail or info, found ${shown(status)}`);
+  // Unlike `fail`, false says only that the client saw no success.
+  if (isFalse(status) && isInterruption(error)) return 'info';
+  compareWithError(outcome, error, line, warnings);
+  return outcome;
+}
+
+/** Warns if the error of a record suggests another outcome than the one that the record states. */
+export function compareWithError(outcome: Outcome, error: Json | undefined, line: number, warnings: Warnings): void {
+  if (!isError(error)) return;
+  const text = shown(error);
+  if (NOT_FOUND.test(text)) {
+    if (outcome !== 'ok')
+      warnings.addDoubt(
+        'not-found',
+        line,
+        `The response ${text} was not checked. Record a read of a missing key as ok, with the value null.`,
+      );
+  } else if (outcome === 'ok')
+    warnings.addDoubt(
+      'ok-with-error',
+      line,
+      `The error ${text} was ignored, because the outcome is ok. If the operation did not succeed, write fail or info.`,
+    );
+  else if (outcome === 'fail' && isInterruption(error))
+    warnings.addForFailure(
+      'failed-timeout',
+      line,
+      `An operation that failed with ${text} was taken to have had no effect. If it may have had one, give it the outcome info.`,
+    );
+}

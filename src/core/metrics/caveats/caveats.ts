@@ -1,0 +1,207 @@
+// Finds the cases in which one figure is not the whole answer. docs/reference/metrics.md#notes-on-a-recovery-time describes them.
+// test/core/metrics/caveat-limits.test.ts has a history on each side of every constant in this folder.
+
+import { firstIndex } from '../../base/collections/sorted.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { Wait } from '../availability/stalls.js';
+import type { MeasuredRun } from '../metric.js';
+import { firstAnswerAmong } from '../timeline/first-answer.js';
+import type { Incident } from '../timeline/incidents.js';
+import {
+  firstStartingFrom,
+  lengthOf,
+  longestOf,
+  merged,
+  NEVER,
+  overlapping,
+  type Period,
+  totalOf,
+} from '../timeline/periods.js';
+import { stateAt } from '../timeline/timeline.js';
+import type { Caveat } from './caveat.js';
+import { slowPeriodsOf } from './slow.js';
+import { stillFailing } from './still-failing.js';
+
+/**
+ * A gap between requests matters if it exceeds this fraction of both the measured time and the outage threshold.
+ * Clients at 5 requests a second often leave 200 ms, which must not put every failover in doubt.
+ */
+const NOTABLE_GAP = 0.25;
+
+/** @param boundsUs the scenario's upper bounds on `recovery-time` */
+export function caveatsOf(run: MeasuredRun, boundsUs: readonly Microseconds[]): readonly Caveat[] {
+  if (!run.service.hasOperations) return [];
+  const few = fewClients(run);
+  // Each gap between the served clients may be an outage of its own.
+  const explained = new Set(few.map(({ fault }) => fault));
+  const others = [...severalOutages(run), ...rareRequests(run)].filter(({ fault }) => !explained.has(fault));
+  return [
+    ...stillFailing(run, boundsUs),
+    ...slowService(run),
+    ...overlaps(run),
+    ...few,
+    ...others,
+    ...backgroundStalls(run),
+  ];
+}
+
+function startOf({ faults }: Incident): Microseconds {
+  return faults[0]!.fromUs;
+}
+
+/** The fault under which the latest incident up to a time is listed. */
+function faultAt(timeUs: Microseconds, { incidents }: MeasuredRun): number | null {
+  const next = firstIndex(incidents.length, (index) => startOf(incidents[index]!) > timeUs);
+  return incidents[next - 1]?.mainFault.id ?? null;
+}
+
+function slowService(run: MeasuredRun): readonly Caveat[] {
+  return slowPeriodsOf(run).map((period) => {
+    // The first late operation may have been in flight when the fault struck.
+    const timeUs = period.fromUs + run.disturbances.limitUs;
+    const isDuringFault = stateAt(run.timeline, timeUs).faults.length > 0;
+    return {
+      kind: 'slow-service',
+      fault: isDuringFault ? faultAt(timeUs, run) : null,
+      fromUs: period.fromUs,
+      lengthUs: lengthOf(period),
+      partUs: period.silenceUs,
+      isEvident: period.isThroughout,
+    };
+  });
+}
+
+/** An incident is listed under one fault, but any other that is active may have caused its interruptions. */
+function overlaps({ incidents, timeline }: MeasuredRun): readonly Caveat[] {
+  return incidents.flatMap(({ faults, mainFault, recovery }) => {
+    if (mainFault.isRandom || lengthOf(recovery) === 0) return [];
+    const active = new Set([...faults, ...stateAt(timeline, faults[0]!.fromUs).faults]);
+    const others = [...active].filter(
+      (each) => each !== mainFault && (each.disrupts || each.degrades || each.isRollout),
+    );
+    const splitUs = Math.min(Math.max(mainFault.fromUs, recovery.fromUs), recovery.untilUs);
+    const parts = { fromUs: recovery.fromUs, lengthUs: splitUs - recovery.fromUs, partUs: recovery.untilUs - splitUs };
+    return others.map(
+      ({ id }): Caveat => ({ kind: 'overlap', fault: mainFault.id, otherFault: id, ...parts, isEvident: false }),
+    );
+  });
+}
+
+/** Under a light load, a client that is cut off is often the only one that asks, so its wait counts as an outage. */
+function fewClients({ incidents, service }: MeasuredRun): readonly Caveat[] {
+  if (incidents.every(({ outages }) => outages.length === 0)) return [];
+  const { waits, rule } = service;
+  const byStart = waits.toSorted((a, b) => a.fromUs - b.fromUs);
+  return incidents.flatMap(({ outages, mainFault }): Caveat[] => {
+    if (outages.length === 0) return [];
+    const whole = { fromUs: outages[0]!.fromUs, untilUs: outages.at(-1)!.untilUs };
+    const first = firstStartingFrom(byStart, mainFault.fromUs - rule.outageThresholdUs);
+    const own = byStart.slice(first, firstStartingFrom(byStart, whole.untilUs));
+    const waiting = new Set(own.filter(({ isMissed }) => isMissed).map(({ client }) => client));
+    // A request that is sent just before the end of an outage is served in any case.
+    const isServed = ({ client, fromUs, servedUs }: Wait) =>
+      !waiting.has(client) && fromUs >= whole.fromUs && (servedUs ?? NEVER) < whole.untilUs - rule.outageThresholdUs;
+    const served = new Set(own.filter(isServed).map(({ client }) => client));
+    if (waiting.size === 0 || served.size <= waiting.size) return [];
+    const { fromUs } = whole;
+    return [
+      {
+        kind: 'few-clients',
+        fault: mainFault.id,
+        fromUs,
+        lengthUs: lengthOf(whole),
+        count: waiting.size,
+        isEvident: false,
+      },
+    ];
+  });
+}
+
+/** An outage that reaches into the next incident counts in full, because neither recovery time includes all of it. */
+function severalOutages({ incidents, disturbances, service }: MeasuredRun): readonly Caveat[] {
+  return incidents.flatMap(({ outages: parts, recovery, mainFault }): Caveat[] => {
+    if (parts.length === 0) return [];
+    const { fromUs } = parts[0]!;
+    const outages = overlapping(disturbances.outages, fromUs, parts.at(-1)!.untilUs);
+    const lengthUs = totalOf(outages) - (fromUs - outages[0]!.fromUs);
+    const excessUs = lengthUs - lengthOf(recovery);
+    if (excessUs <= (outages.length > 1 ? 0 : service.rule.outageThresholdUs)) return [];
+    return [{ kind: 'several-outages', fault: mainFault.id, fromUs, lengthUs, count: outages.length, isEvident: true }];
+  });
+}
+
+/**
+ * The stalls that begin more than the outage threshold after all faults so far have ended. An outage after a fault may
+ * be its late effect. Of the other stalls, only the longest is kept.
+ */
+function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
+  const { timeline, disturbances, service } = run;
+  if (timeline.faults.length === 0) return [];
+  const { outageThresholdUs } = service.rule;
+  const faulty = merged(timeline.faults);
+  // A client's first operation has to find the leader.
+  const firstAnswers = new Map(service.usefulAnswers.toReversed().map(({ client, endedUs }) => [client, endedUs!]));
+  const startedUs = Math.min(timeline.faults[0]!.fromUs, Math.max(...firstAnswers.values()));
+  const isCalm = ({ fromUs }: Period) =>
+    fromUs >= startedUs &&
+    overlapping(faulty, fromUs - outageThresholdUs - 1, fromUs + disturbances.limitUs + 1).length === 0;
+  const caveats = disturbances.abnormal.filter(isCalm).map((stall): Caveat => {
+    const fault = faultAt(stall.fromUs, run);
+    const isOutage = overlapping(disturbances.outages, stall.fromUs, stall.untilUs).length > 0;
+    // A stall that a fault prolongs shows only its first part to be independent of that fault.
+    const untilUs = overlapping(faulty, stall.fromUs, stall.untilUs)[0]?.fromUs ?? stall.untilUs;
+    // Overlapping stalls are joined, although no client has waited for all of them.
+    const longest = longestOf(overlapping(service.stalls, stall.fromUs, untilUs), stall.fromUs, untilUs);
+    return {
+      kind: 'background',
+      fault,
+      fromUs: longest.fromUs,
+      lengthUs: lengthOf(longest),
+      isEvident: isOutage && fault !== null,
+    };
+  });
+  const others = caveats.filter(({ isEvident }) => !isEvident).sort((a, b) => b.lengthUs - a.lengthUs);
+  return [...caveats.filter(({ isEvident }) => isEvident), ...others.slice(0, 1)];
+}
+
+/**
+ * Only a write shows that the service works, unless the clients never write. A vacancy shows that it does not, and so
+ * does a read that fails or hangs.
+ */
+function rareRequests(run: MeasuredRun): readonly Caveat[] {
+  const { incidents, service, vacancies, disturbances, endUs } = run;
+  if (incidents.length === 0) return [];
+  const { isAnswer, isWrite, outageThresholdUs } = service.rule;
+  const hasWrites = service.operations.some(isWrite);
+  const counts = (operation: ClientOperation) => !hasWrites || isWrite(operation);
+  const answers = service.usefulAnswers.filter(counts);
+  const inFlight = service.operations
+    .filter((each) => counts(each) || !isAnswer(each) || each.endedUs! - each.invokedUs > disturbances.limitUs)
+    .map(({ invokedUs, endedUs }) => ({ fromUs: invokedUs, untilUs: endedUs ?? endUs }));
+  const gaps = gapsBetween(merged([...inFlight, ...vacancies].sort((a, b) => a.fromUs - b.fromUs)));
+  return incidents.flatMap((incident, index): Caveat[] => {
+    const { faults, mainFault, recovery, unaskedUs } = incident;
+    const answeredUs = firstAnswerAmong(answers, faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
+    // If a later interruption has decided the recovery time, the gaps before it do not matter.
+    if (answeredUs === NEVER || recovery.fromUs > answeredUs) return [];
+    const next = incidents[index + 1];
+    const fromUs = startOf(incident);
+    const untilUs = Math.min(Math.max(answeredUs, recovery.untilUs), next === undefined ? NEVER : startOf(next));
+    const gap = longestOf(overlapping(gaps, fromUs, untilUs), fromUs, untilUs);
+    // If a late first request meets an outage, the service was probably down before that request too.
+    const isEvident =
+      untilUs - fromUs - lengthOf(recovery) > outageThresholdUs &&
+      overlapping(disturbances.outages, fromUs, Math.min(answeredUs, untilUs)).length > 0 &&
+      (unaskedUs > 0 || lengthOf(gap) > outageThresholdUs);
+    const leastUs =
+      lengthOf(recovery) === 0 ? outageThresholdUs : NOTABLE_GAP * Math.max(untilUs - fromUs, outageThresholdUs);
+    if (!isEvident && lengthOf(gap) <= leastUs) return [];
+    const lengthUs = untilUs - fromUs;
+    return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs: lengthOf(gap), isEvident }];
+  });
+}
+
+function gapsBetween(disjoint: readonly Period[]): readonly Period[] {
+  return disjoint.map(({ fromUs }, index) => ({ fromUs: disjoint[index - 1]?.untilUs ?? 0, untilUs: fromUs }));
+}

@@ -1,0 +1,59 @@
+// The functions of this folder search their lists by bisection, so a list that is out of order would give wrong figures
+// without any error. Each check takes one pass, after the run.
+import { assert } from '../../base/assert.js';
+import type { Disturbances } from './disturbances.js';
+import type { Incident } from './incidents.js';
+import type { Period } from './periods.js';
+import type { Timeline } from './timeline.js';
+import type { Vacancy } from './vacancies.js';
+
+export function assertTimeline({ faults, states, terms, suspicions }: Timeline): void {
+  assert(areSorted(states), 'the states of the cluster are in order');
+  assert(areSorted(terms), 'the terms are in order');
+  assert(areSorted(faults) && faults.every(isPeriod), 'the faults are in order, and none ends before it starts');
+  assert(
+    faults.every(({ id }, index) => id === index),
+    'the ID of a fault is its position',
+  );
+  for (const ofNode of suspicions.values())
+    assert(areSorted(ofNode) && ofNode.every(isPeriod), 'the suspicions are in order, and none ends before it starts');
+}
+
+export function assertVacancies(vacancies: readonly Vacancy[]): void {
+  assert(areDisjoint(vacancies), 'the vacancies are in order, and do not overlap');
+}
+
+export function assertDisturbances(stalls: readonly Period[], { abnormal, outages, outageStalls }: Disturbances): void {
+  assert(areOrdered(stalls), 'both the starts and the ends of the stalls ascend');
+  assert(areDisjoint(abnormal), 'the abnormal stalls are in order, and do not overlap');
+  assert(areDisjoint(outages), 'the outages are in order, and do not overlap');
+  assert(areOrdered(outageStalls), 'both the starts and the ends of the stalls in outages ascend');
+}
+
+export function assertIncidents(incidents: readonly Incident[]): void {
+  for (const { faults, mainFault, recovery } of incidents) {
+    assert(faults.includes(mainFault), 'an incident includes its main fault');
+    assert(isPeriod(recovery), 'a recovery does not end before it starts');
+  }
+}
+
+function isPeriod({ fromUs, untilUs }: Period): boolean {
+  return fromUs <= untilUs;
+}
+
+function areSorted(list: readonly Pick<Period, 'fromUs'>[]): boolean {
+  return everyPair(list, (earlier, later) => earlier.fromUs <= later.fromUs);
+}
+
+function areOrdered(periods: readonly Period[]): boolean {
+  const endsAscend = everyPair(periods, (earlier, later) => earlier.untilUs <= later.untilUs);
+  return periods.every(isPeriod) && areSorted(periods) && endsAscend;
+}
+
+function areDisjoint(periods: readonly Period[]): boolean {
+  return periods.every(isPeriod) && everyPair(periods, (earlier, later) => earlier.untilUs <= later.fromUs);
+}
+
+function everyPair<Item>(list: readonly Item[], holds: (earlier: Item, later: Item) => boolean): boolean {
+  return list.every((item, index) => index === 0 || holds(list[index - 1]!, item));
+}

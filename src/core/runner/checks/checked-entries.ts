@@ -1,0 +1,34 @@
+import { duration } from '../../base/text/quantities.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
+import type { ExpectationResult } from '../expectation-result.js';
+
+export interface CheckedEntry {
+  /** Its position in `expect.eventually`. */
+  readonly index: number;
+  /** Such as `progress within 1 s after crash`. */
+  readonly title: string;
+  readonly result: ExpectationResult;
+}
+
+/** Pairs the entries of `eventually` with their results, and names them. An entry that reports omit has no result. */
+export function checkedEntriesOf(scenario: Scenario, results: readonly ExpectationResult[]): readonly CheckedEntry[] {
+  const unpaired = results.filter(({ kind }) => kind === 'eventually');
+  return scenario.expect.eventually.flatMap((entry, index) => {
+    if (unpaired[0]?.name !== entry.property) return [];
+    const result = unpaired.shift()!;
+    return { index, title: titleOf(entry, scenario), result };
+  });
+}
+
+function titleOf(entry: EventuallyExpectation, { protocol }: Scenario): string {
+  const { property, after, withinUs } = entry;
+  if (!hasDeadline(entry)) return property;
+  if (after.kind === 'anytime') {
+    const when = findLiveness(property, protocol)?.isState ? 'at the end of' : 'in';
+    return `${property} ${when} each window of ${duration(withinUs)}`;
+  }
+  const since = after.kind !== 'fault' ? after.kind : `${after.edge === 'end' ? 'the end of ' : ''}${after.verb}`;
+  return `${property} within ${duration(withinUs)} after ${since}`;
+}

@@ -1,0 +1,22 @@
+import { withCommas } from '../../../base/text/quantities.js';
+import { seedCount } from '../../sweep/wording.js';
+import { NO_REMEDY } from '../../verdict/facts.js';
+import type { Finding, Rule, Totals } from '../rule.js';
+
+interface Found extends Finding<'budget-spent' | 'seeds-not-run'> {
+  readonly missing: number;
+  readonly planned: number;
+}
+
+export const missingSeeds: Rule<Found> = {
+  start: () => ({ finish }),
+  word: ({ kind, missing, planned }) => ({
+    message: `${withCommas(missing)} of ${seedCount(planned)} did not run`,
+    remedy: kind === 'seeds-not-run' ? 'Let all seeds run' : NO_REMEDY,
+  }),
+};
+
+function finish({ seeds: { planned, run }, fewerWillDo }: Totals): readonly Found[] {
+  if (run >= planned) return [];
+  return [{ kind: fewerWillDo && run > 0 ? 'budget-spent' : 'seeds-not-run', missing: planned - run, planned }];
+}

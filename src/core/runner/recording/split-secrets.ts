@@ -1,0 +1,104 @@
+// TCP cuts a byte stream into segments, and may cut a secret in two. No search of one row would find it, so each stream
+// is masked as a whole. The receiver may also have logged or stored each piece, so the pieces are masked in every row.
+import {
+  isPartOfAddress,
+  SHORTEST_PART,
+  withoutSecretsInBytes,
+  withoutSecretsOfProgram,
+  withoutWholeSecretsInBytes,
+} from '../../base/text/secrets.js';
+import type { TraceRow } from '../run-result.js';
+import { withMaskedData } from './program-text.js';
+
+/** The fields of a TCP segment that matter here. */
+interface Segment {
+  readonly $from?: number;
+  readonly $seq?: number;
+  readonly data?: { readonly $bytes?: string } | null;
+}
+
+/** The bytes of one segment, and the rows that send, deliver, drop or repeat it. */
+interface Part {
+  readonly bytes: string;
+  readonly rows: TraceRow[];
+}
+
+/** One direction of a connection, by sequence number. */
+type Stream = Map<number, Part>;
+
+/** Tells the search that a text has been cut, as a stream is if its connection or the trace ends early. */
+const CUT = '…';
+
+/** Returns the same array if no segment has a piece of a secret. */
+export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRow[] {
+  const maskedBytes = new Map<TraceRow, string>();
+  const pieces: string[] = [];
+  for (const [part, masked] of streamsIn(rows).flatMap(maskedParts)) {
+    const alone = withoutWholeSecretsInBytes(part.bytes);
+    if (masked === alone) continue;
+    for (const row of part.rows) maskedBytes.set(row, masked);
+    pieces.push(...differingRuns(alone, masked).map(([start, end]) => part.bytes.slice(start, end)));
+  }
+  if (maskedBytes.size === 0) return rows;
+  const withoutPieces = maskingOf(pieces);
+  const mask = {
+    text: (text: string) => withoutPieces(withoutSecretsOfProgram(text)),
+    bytes: (bytes: string) => withoutPieces(withoutSecretsInBytes(bytes)),
+  };
+  return rows.map((row) => {
+    const $bytes = maskedBytes.get(row);
+    const message = $bytes === undefined ? undefined : { ...(row.message as object), data: { $bytes } };
+    return withMaskedData(message === undefined ? row : { ...row, message }, mask);
+  });
+}
+
+function streamsIn(rows: readonly TraceRow[]): readonly Stream[] {
+  const streams: Stream[] = [];
+  const latest = new Map<string, Stream>();
+  for (const row of rows) {
+    const { $from, $seq, data } = (row.message ?? {}) as Segment;
+    const bytes = data?.$bytes;
+    if ($seq === undefined || typeof bytes !== 'string') continue;
+    const key = `${row.from} ${$from} ${row.to}`;
+    let stream = latest.get(key);
+    // A node that has restarted may use the ID of a connection again.
+    if (stream === undefined || (stream.get($seq)?.bytes ?? bytes) !== bytes) {
+      stream = new Map();
+      streams.push(stream);
+      latest.set(key, stream);
+    }
+    stream.getOrInsertComputed($seq, () => ({ bytes, rows: [] })).rows.push(row);
+  }
+  return streams;
+}
+
+function maskedParts(stream: Stream): readonly (readonly [Part, masked: string])[] {
+  const parts = [...stream].sort(([a], [b]) => a - b).map(([, part]) => part);
+  const whole = CUT + parts.map(({ bytes }) => bytes).join('') + CUT;
+  const masked = withoutSecretsInBytes(whole);
+  if (masked === whole) return [];
+  let end = CUT.length;
+  return parts.map((part) => {
+    end += part.bytes.length;
+    return [part, masked.slice(end - part.bytes.length, end)];
+  });
+}
+
+/** Returns the ranges in which a text differs from its masked form. A placeholder may equal its secret in a few places. */
+function differingRuns(text: string, masked: string): readonly (readonly [start: number, end: number])[] {
+  const marks = Array.from({ length: text.length }, (_, at) => (text[at] === masked[at] ? '=' : 'x')).join('');
+  return Array.from(marks.matchAll(/x(={0,3}x)*/g), ({ index, 0: run }) => [index, index + run.length]);
+}
+
+/** Returns a function that masks every part of the pieces that is long enough to be recognised. */
+function maskingOf(pieces: readonly string[]): (text: string) => string {
+  const windowsOf = (text: string) =>
+    Array.from({ length: text.length - SHORTEST_PART + 1 }, (_, at) => text.slice(at, at + SHORTEST_PART));
+  const known = new Set(pieces.flatMap(windowsOf).filter((window) => !isPartOfAddress(window)));
+  return (text) => {
+    const characters = text.split('');
+    for (const [at, window] of windowsOf(text).entries())
+      if (known.has(window)) characters.fill('*', at, at + SHORTEST_PART);
+    return characters.join('');
+  };
+}

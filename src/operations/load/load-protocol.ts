@@ -1,0 +1,40 @@
+import { dirname, resolve } from 'node:path';
+import { suggestName } from '../../core/options/synonyms.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import { isProtocolFile } from '../../core/scenario/registry.js';
+import { CustomProtocolError } from '../../io/custom-protocol-error.js';
+import { definesPrograms } from '../../programs/index.js';
+import { loadPlugins } from '../../programs/node.js';
+import { protocols } from '../../protocols/registry.js';
+import { hideSecretsBeside } from '../store/secrets/find-secrets.js';
+import { loadCustomProtocol } from './custom-protocol.js';
+
+/**
+ * Loads a protocol by name or by path.
+ *
+ * @param scenario the file to which a path is relative
+ * @throws UsageError if it does not exist or cannot be loaded
+ */
+export async function loadProtocol(name: string, scenario = 'scenario.yaml'): Promise<ProtocolDefinition> {
+  if (isProtocolFile(name)) return await load(name, scenario);
+  const protocol = protocols.find((candidate) => candidate.name === name);
+  if (protocol !== undefined) return protocol;
+  const names = protocols.map((candidate) => candidate.name);
+  const meant = suggestName(name, names);
+  throw new UsageError(
+    `Unknown protocol '${name}'.`,
+    meant === null ? `Protocols: ${names.join(', ')}; or a file such as ./lock.js.` : `Did you mean '${meant}'?`,
+  );
+}
+
+async function load(path: string, scenario: string): Promise<ProtocolDefinition> {
+  hideSecretsBeside([scenario, resolve(dirname(scenario), path)]);
+  try {
+    const definition = await loadCustomProtocol(path, scenario);
+    return definesPrograms(definition) ? (await loadPlugins()).withOwnPlugin(definition) : definition;
+  } catch (error) {
+    if (error instanceof CustomProtocolError) throw new UsageError(error.message);
+    throw error;
+  }
+}

@@ -1,0 +1,82 @@
+import { invocation } from '../../../core/base/text/commands.js';
+import { UsageError } from '../../../core/options/usage-error.js';
+import type { ScenarioResult } from '../../../core/runner/result.js';
+import { STEPS } from '../../../core/runner/steps/example-error.js';
+import { OutputError } from '../../../io/write-all.js';
+import { labelOf } from '../../../report/label.js';
+import { quoted } from '../../../report/reproduce.js';
+import type { OnWarning } from '../../options.js';
+import { shrinkRun } from '../../shrink.js';
+import type { Subject } from '../../workers/jobs/subject.js';
+import { artifactNames } from '../formats/artifact.js';
+import type { Corpus } from './corpus.js';
+import { attemptText, type Rerun } from './rerun.js';
+import type { RerunPlan } from './rerun-plan.js';
+
+const SHRINK_BUDGET = '30s';
+const STEP_DOES_NOT_APPLY = 'a step no longer applies; if the bug is fixed, update or delete this file';
+
+/** Shrinks the first failing seed of each result, and adds it to the corpus unless the failure is already known. */
+export async function keepFailures(
+  corpus: Corpus,
+  results: readonly ScenarioResult[],
+  plan: RerunPlan & { readonly subjects: readonly Subject[]; readonly onWarning: OnWarning },
+): Promise<void> {
+  const { subjects, strict, pool, stop, onWarning } = plan;
+  const names = artifactNames(subjects.map(({ scenario }) => scenario));
+  for (const { scenario, evidence } of results) {
+    if (evidence.firstFailure === null || stop.reason !== null) continue;
+    const { seed, violation } = evidence.firstFailure;
+    const subject = subjects.find((each) => each.scenario === scenario)!;
+    const name = names.get(scenario)!;
+    const failure = `seed ${seed} of ${labelOf(scenario)}`;
+    const notKept = (reason: string) => onWarning(`note: ${failure} was not kept in ${corpus.directory}: ${reason}`);
+    if (scenario.given?.impossible != null) {
+      notKept('its given state cannot occur, which is no bug of the protocol');
+      continue;
+    }
+    try {
+      const options = {
+        timeBudget: SHRINK_BUDGET,
+        output: corpus.pathOf(`${name}.yaml`),
+        signal: stop.signal,
+        isBudgeted: true,
+      };
+      const { shrunk, lost } = await shrinkRun({ subject, seed, strict, artifact: null }, pool, options);
+      if (shrunk === null) {
+        notKept(lost ?? 'shrinking was stopped');
+        continue;
+      }
+      const { property, cause } = violation;
+      const { file, isKnown } = await corpus.add(
+        { name, document: subject.document, property, cause, text: shrunk.text },
+        plan,
+      );
+      await corpus.addOriginal(file, { subject, shrunk }, plan);
+      onWarning(
+        isKnown
+          ? `${file} already reproduces the failure of ${failure}: nothing new to keep.`
+          : `✖ NEW    ${file}  kept: ${invocation.program} run ${quoted(file)}`,
+      );
+    } catch (error) {
+      if (!(error instanceof UsageError || error instanceof OutputError)) throw error;
+      notKept(error.text);
+    }
+  }
+}
+
+/** Formats one log line for each result, such as `✖ FAILS  regressions/lock-one-holder.yaml`. */
+export function regressionLines({ results, attempts }: Rerun): readonly string[] {
+  return results.map((result) => {
+    const { file, bug } = result.scenario;
+    const attempt = attempts?.get(result);
+    const passed = attempt?.doubt === null ? '✔ GONE ' : '– UNCONFIRMED';
+    const word = { pass: passed, fail: '✖ FAILS', inconclusive: '◌ UNDECIDED' }[result.verdict];
+    const remarks = [
+      ...(bug === null ? [] : [`with the planted bug ${bug.name}`]),
+      ...(result.evidence.undecided.has(STEPS) ? [STEP_DOES_NOT_APPLY] : []),
+      ...(attempt ? [attemptText(attempt)] : []),
+    ];
+    return `${word}  ${file}${remarks.length === 0 ? '' : `  (${remarks.join('; ')})`}`;
+  });
+}

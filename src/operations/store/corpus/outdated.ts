@@ -1,0 +1,40 @@
+import { basename } from 'node:path';
+import { inBothForms, invocation } from '../../../core/base/text/commands.js';
+import type { UsageError } from '../../../core/options/usage-error.js';
+import { defineProtocol } from '../../../core/protocol/define.js';
+import type { ScenarioResult } from '../../../core/runner/result.js';
+import { Sweep } from '../../../core/runner/sweep/sweep.js';
+import { diagnosticOf, IN_REASON } from '../../../core/runner/verdict/facts.js';
+import { loadScenarios } from '../../../core/scenario/index.js';
+import { Node } from '../../../core/sim/node.js';
+import { registryWith } from '../../../protocols/registry-with.js';
+import { quoted } from '../../../report/reproduce.js';
+import { InvalidScenarioError } from '../../load/select.js';
+import { MissingValueError } from '../secrets/placeholders.js';
+
+/** Returns the inconclusive result of a saved file that no longer loads, for example because a message was renamed. */
+export function outdatedResult(file: string, error: UsageError): ScenarioResult {
+  // Reporters need a scenario for every result, so an empty one represents the file.
+  const protocol = defineProtocol<never, never>({
+    name: 'unknown',
+    about: 'The protocol of a scenario that could not be loaded.',
+    nodes: 1,
+    node: class extends Node {},
+    receives: {},
+    timers: {},
+  });
+  const text = JSON.stringify({ scenario: 'outdated', protocol: protocol.name, run: { seeds: 1 } });
+  const [empty] = loadScenarios({ file, text, registry: registryWith([protocol]) }).scenarios;
+  const sweep = new Sweep({ ...empty!, name: basename(file) }, { seedsArePartial: true });
+  const message = error instanceof MissingValueError ? `${error.message} ${error.hint}` : whyOutdated(file, error);
+  sweep.report(diagnosticOf({ kind: 'undecided', message, remedy: IN_REASON }));
+  return sweep.finish();
+}
+
+function whyOutdated(file: string, error: UsageError): string {
+  const problem = error instanceof InvalidScenarioError ? error.problems[0]! : error.message;
+  const reason = `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`;
+  return inBothForms(
+    () => `${reason}. Update or delete it. To see all errors: ${invocation.program} validate ${quoted(file)}`,
+  );
+}

@@ -1,0 +1,54 @@
+// Saved faults have absolute times. If a change lengthens the protocol's timeouts, the faults end before anything
+// notices them, and every seed passes although the bug remains.
+
+import { asDuration } from '../../../core/base/text/written-durations.js';
+import { isRecord } from '../../../core/models/json.js';
+import type { RunViolation } from '../../../core/runner/run-result.js';
+import { type Document, loadScenarios } from '../../../core/scenario/index.js';
+import type { Scenario } from '../../../core/scenario/scenario.js';
+import { durationOf } from '../../workers/jobs/shrink/times.js';
+import { GENERATED, type Subject, subjectOf } from '../../workers/jobs/subject.js';
+
+/** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
+const TIMES = ['at', 'for', 'every', 'between', 'cooldown'];
+
+/** Returns a scenario whose fault phase takes `factor` times as long, or null if that scenario is invalid. */
+export function stretched({ document, source, registry, isUserCode }: Subject, factor: number): Subject | null {
+  const { run, faults, nemesis } = document;
+  const longer: Document = { ...document, ...withTimes({ run, faults, nemesis }, factor) };
+  const { file } = source;
+  const text = JSON.stringify(longer);
+  const [scenario] = loadScenarios({ file, text, registry, ...GENERATED }).scenarios;
+  if (scenario === undefined) return null;
+  return subjectOf(scenario, { source: { file, text }, changes: GENERATED, index: 0 }, isUserCode);
+}
+
+/**
+ * Whether a violation under longer faults may be the saved failure. A shrunk scenario keeps only the checks that its
+ * failure needs. A deadline that runs during the faults is no evidence, because a correct system can miss it too.
+ */
+export function mayRepeat({ kind, property }: Pick<RunViolation, 'kind' | 'property'>, { expect }: Scenario): boolean {
+  const deadlines = expect.eventually.filter((entry) => entry.property === property);
+  if (kind === 'liveness') return deadlines.length > 0 && deadlines.every(({ after }) => after.kind === 'settle');
+  const checked = [...expect.always.map((each) => each.property), ...expect.never.map(({ mark }) => `never ${mark}`)];
+  return kind === 'error' || checked.includes(property);
+}
+
+function withTimes(fields: Document, factor: number): Document {
+  const inside = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(inside);
+    return isRecord(value) ? withTimes(value, factor) : value;
+  };
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [name, TIMES.includes(name) ? scaled(value, factor) : inside(value)]),
+  );
+}
+
+/** Scales a duration, a range such as `1..5ms`, or a list of them. */
+function scaled(value: unknown, factor: number): unknown {
+  if (Array.isArray(value)) return value.map((each) => scaled(each, factor));
+  if (typeof value !== 'string') return value;
+  const unit = /[a-z]*$/.exec(value)![0];
+  const ends = value.split('..').map((end) => durationOf(end) ?? durationOf(end + unit));
+  return ends.includes(null) ? value : ends.map((endUs) => asDuration(endUs! * factor)).join('..');
+}

@@ -1,0 +1,84 @@
+// Decides from a variable's name and value whether it is a credential, may be one, or is plainly none.
+import { isDistinctive, type Secret } from '../../../core/base/text/secrets.js';
+import { passwordsIn, withParts } from './parts.js';
+
+/** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey` or `TOKEN_2`, after `wordsOf`. */
+const CREDENTIAL = new RegExp(
+  `(${[
+    'pass(word|wd|phrase|code)|(?<!by|com)pass|pwd?|secret|token|credentials?',
+    String.raw`\w key|(api|master)key|\b(psk|salt|pepper|mnemonic|cookie)`,
+    String.raw`\b(pin|[th]?otp|cv[vc])( code)?|\b(access|auth|recovery|security|verification|mfa|2fa) code`,
+  ].join('|')})( ?\\d+)?$`,
+);
+/** A word that suggests a credential wherever it is in a name. */
+const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|webhook|\b(sig(nature)?|pin|pw)\b/;
+/** The key of a record, and a setting that is about a credential, such as `TOKEN_URL`. */
+const NO_CREDENTIAL = new RegExp(
+  [
+    String.raw`\b(partition|sort|range|primary|foreign|routing|shard|cache|lock|leader|object) ?key$`,
+    '(?<!webhook) (url|uri|endpoint|host|path|file|dir)$',
+    ' (name|prefix|header|mode|type|method|provider|algorithm|issuer|audience|realm)$',
+    String.raw`\bkeyspace$`,
+  ].join('|'),
+);
+/** A variable such as `REQUIRE_PASSWORD=false` is a switch. */
+const SWITCH = /^(true|false|yes|no|on|off|0|1|)$/i;
+/** A number, or a list of numbers such as ports or IP addresses. */
+const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
+/** A short password mixes both cases and digits. So does a quantity such as `512MiB`, which starts with its number. */
+const MIXED = /^(?=.*[a-z])(?=.*[A-Z])(?=.*\d)(?![\d.]+[A-Za-z/]+$)\S{6,}$/;
+
+const SCHEME = /^([a-z][a-z\d+]*:)+\/\//;
+const PORT = /:\d{1,5}(?=$|[/,?])/g;
+/** A word, a version, a small number, or an abbreviation such as `k8s`. */
+const WORD = /^(([A-Z]?[a-z]{1,15}){1,3}\d{0,4}|[a-z]\d\d?[a-z]|\d{0,5})$/;
+const CONSTANT = /^[A-Z]{1,15}(_[A-Z]{1,15})*$/;
+/** Random letters have such a run, or such a change of case, and words hardly ever do. */
+const UNPRONOUNCEABLE = /[^aeiouy\W\d_]{6}|[A-Z][a-z]?[A-Z]/;
+/** A licence key has many groups with digits, whereas a host or a path has few. */
+const MOST_NUMBERED_WORDS = 3;
+
+function wordsOf(name: string): string {
+  return name
+    .replace(/(?<=[a-z])(?=[A-Z])|[\W_]+/g, ' ')
+    .trim()
+    .toLowerCase();
+}
+
+/** Whether a name suggests a credential. The value is then masked, even if it is an ordinary word. */
+export function isSensitiveName(name: string): boolean {
+  const words = wordsOf(name);
+  return (SENSITIVE.test(words) || CREDENTIAL.test(words)) && !NO_CREDENTIAL.test(words);
+}
+
+export function isCredential({ name, value }: Secret): boolean {
+  return isSensitiveName(name) || passwordsIn(value).length > 0;
+}
+
+/** A short value or a number is masked only if its name or its form leaves no doubt. `MAX_TOKENS=100` is a setting. */
+export function canBeSecret(secret: Secret): boolean {
+  const { name, value } = secret;
+  if (MIXED.test(value) && !isPlain(secret)) return true;
+  if (!isDistinctive(value) || NUMBERS.test(value))
+    return isSensitiveName(name) && CREDENTIAL.test(wordsOf(name)) && !SWITCH.test(value.trim());
+  return isSensitiveName(name) || name.includes(':') || !isPlain(secret);
+}
+
+/** Whether a value is only words, as a name, a host, a path or a URL without credentials is. */
+function isPlain(variable: Secret): boolean {
+  const { value } = variable;
+  if (withParts(variable).length > 1) return false;
+  if (CONSTANT.test(value)) return !UNPRONOUNCEABLE.test(value.toLowerCase());
+  const [place = '', query = ''] = value
+    .replace(SCHEME, '')
+    .replace(PORT, '')
+    .split(/\?(.*)/);
+  if (SENSITIVE.test(wordsOf(query))) return false;
+  const words = [...place.replace(/\b\d+(\.\d+){3}\b/g, 'address').split(/[-_./~,]/), ...query.split(/[-_.=&]/)];
+  const numbered = words.filter((word) => /\d/.test(word));
+  return (
+    numbered.length <= MOST_NUMBERED_WORDS &&
+    words.some((word) => /^[a-z]/i.test(word)) &&
+    words.every((word) => WORD.test(word) && !UNPRONOUNCEABLE.test(word))
+  );
+}

@@ -1,0 +1,121 @@
+// Answers a scenario's `find` with a series of ordinary sweeps.
+
+import { UsageError } from '../../core/options/usage-error.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import { Sweep } from '../../core/runner/sweep/sweep.js';
+import { nextValue } from '../../core/runner/threshold/search.js';
+import type { Threshold } from '../../core/runner/threshold/threshold.js';
+import { shownTrial, type Trial, thresholdOf, trialOf } from '../../core/runner/threshold/trials.js';
+import { settingText } from '../../core/scenario/fields/search-range.js';
+import type { Scenario, SeedRange } from '../../core/scenario/scenario.js';
+import { countSeeds } from '../../core/scenario/sections/seeds.js';
+import { labelOf } from '../../report/label.js';
+import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.js';
+import { InvalidScenarioError } from '../load/select.js';
+import type { SeedSelection } from '../workers/jobs/seeds/seeds.js';
+import type { Subject } from '../workers/jobs/subject.js';
+import type { SubjectSeeds } from './run-scenarios.js';
+
+/** Runs one sweep of a search, and returns null if it was interrupted. */
+export type RunTrial = (sweep: SubjectSeeds, label: string) => Promise<ScenarioResult | null>;
+
+/** A sweep to run and report, with the search that has led to it. */
+export interface Searched extends SubjectSeeds {
+  readonly threshold?: Threshold;
+  /** What the search has shown, which is reported if the sweep does not run to its end. */
+  readonly known?: ScenarioResult;
+}
+
+/** @param flags the flags that a search cannot honour, with their values */
+export function refuseWithFind(scenarios: readonly Scenario[], flags: Readonly<Record<string, unknown>>): void {
+  const scenario = scenarios.find(({ find }) => find !== undefined);
+  const flag = Object.keys(flags).find((name) => flags[name] !== undefined);
+  if (scenario === undefined || flag === undefined) return;
+  throw new UsageError(
+    `${flag} cannot be combined with 'find' in ${scenario.file}, because a search chooses its own values and seeds.`,
+    `Run that scenario without ${flag}, choose a value with --set ${scenario.find!.path}=VALUE, or pass --set find=none.`,
+  );
+}
+
+/**
+ * Searches until a value also passes with new seeds, or none is left. Seeds that refute an answer join those of the
+ * search, so that each further answer is less likely to be refuted.
+ */
+export async function findThreshold(
+  written: SubjectSeeds,
+  run: RunTrial,
+  options: PeriodOptions = {},
+): Promise<Searched> {
+  const { scenario } = written.subject;
+  const { find } = scenario;
+  if (find === undefined) return written;
+  const trials = new Map<number, Trial & SubjectSeeds>();
+  // A result holds all its runs, so only the one that the report would show is kept.
+  let known: ScenarioResult | undefined;
+  const finish = ({ subject, seeds }: SubjectSeeds, confirmedBy: Threshold['confirmedBy'] = null): Searched => {
+    const threshold = thresholdOf(find, [...trials.values()], confirmedBy);
+    return { subject, seeds, threshold, ...(known?.scenario === subject.scenario && { known }) };
+  };
+  const attempt = async (value: number, seeds: SeedSelection) => {
+    const sweep = { subject: await subjectWith(written.subject, settingText(value, find.range), options), seeds };
+    const result = await run(sweep, `${labelOf(scenario)}: ${find.path} = ${settingText(value, find.range)}`);
+    if (result === null) return null;
+    const trial = { ...trialOf(find, value, result), ...sweep };
+    if (shownTrial(find, new Map(trials).set(value, trial).values()) === trial) known = result;
+    return trial;
+  };
+  let { seeds } = written;
+  for (;;) {
+    const best = shownTrial(find, trials.values());
+    const lacksSeeds = best?.passes === true && best.seeds !== seeds;
+    const value = lacksSeeds ? best.value : nextValue(find, trials.values());
+    if (value !== null) {
+      const trial = await attempt(value, seeds);
+      if (trial === null) return unfinished(finish(written));
+      trials.set(value, trial);
+      continue;
+    }
+    if (!best!.passes) return finish(best!);
+    const unused = unusedSeeds(seeds, countSeeds(written.seeds.ranges));
+    const confirmation = await attempt(best!.value, { ranges: [unused], partial: false });
+    if (confirmation === null) return unfinished(finish(written));
+    // The report describes this sweep, so the table of values must have its figure too.
+    trials.set(confirmation.value, confirmation);
+    if (confirmation.passes) return finish(confirmation, unused);
+    seeds = { ranges: [...seeds.ranges, unused], partial: false };
+  }
+}
+
+export const NO_SEEDS: SeedSelection = { ranges: [], partial: true };
+
+/** The value in the file is no answer, so an unfinished search leaves nothing to run. */
+function unfinished({ subject, seeds, threshold }: Searched): Searched {
+  const empty = new Sweep(subject.scenario, { seedsArePartial: true });
+  const known = empty.finish(true, { planned: countSeeds(seeds.ranges), fewerWillDo: false });
+  return { subject, seeds: NO_SEEDS, threshold: { ...threshold!, decidedBy: null }, known };
+}
+
+/** Returns the seeds after the highest one. If no seed can be that high, it returns the lowest unused ones. */
+function unusedSeeds({ ranges }: SeedSelection, count: number): SeedRange {
+  const ends = ranges.map(({ last }) => last);
+  const highest = ends.reduce((most, last) => Math.max(most, last), 0);
+  const isFree = (end: number) => ranges.every(({ first, last }) => last <= end || first > end + count);
+  const end = Number.isSafeInteger(highest + count) ? highest : [0, ...ends.toSorted((a, b) => a - b)].find(isFree)!;
+  return { first: end + 1, last: end + count };
+}
+
+/** Sets the value as `--set` would, so that artifacts and replay commands include it. */
+export async function subjectWith(
+  { source, changes, scenario }: Subject,
+  value: string,
+  options: PeriodOptions = {},
+): Promise<Subject> {
+  const overrides = [...changes.overrides, { path: scenario.find!.path, value }];
+  const { subjects, problems } = await loadWithPeriods(
+    source,
+    { ...changes, overrides, variant: scenario.variant },
+    options,
+  );
+  if (problems.length > 0) throw new InvalidScenarioError(problems);
+  return subjects[0]!;
+}

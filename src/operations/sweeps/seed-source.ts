@@ -1,0 +1,27 @@
+import type { JobEnd } from '../workers/jobs/job.js';
+import type { SeedOutcome } from '../workers/jobs/seeds/run-one.js';
+import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.js';
+import type { Subject } from '../workers/jobs/subject.js';
+import { basicJobs } from '../workers/pool/jobs.js';
+import type { WorkerPool } from '../workers/pool/pool.js';
+
+export const MAX_BATCH = 16;
+
+/** Tells the scheduler of a sweep how to cut seeds into batches, and how a worker runs a batch. */
+export interface SeedSource {
+  /** The size of a batch is a multiple of `unit`. It grows by one unit per finished batch, from `first` to `largest`. */
+  readonly batches: { readonly unit: number; readonly first: number; readonly largest: number };
+  submit(
+    pool: WorkerPool,
+    subject: Subject,
+    input: SeedsInput,
+    options: { readonly signal: AbortSignal; onUpdate(update: SeedOutcome | EarlyWarning): void },
+  ): Promise<JobEnd<void>>;
+}
+
+/** Runs every seed in the subject's own scenario. */
+export const writtenSeeds: SeedSource = {
+  batches: { unit: 1, first: MAX_BATCH, largest: MAX_BATCH },
+  submit: (pool, subject, input, options) =>
+    pool.run(basicJobs.seeds, subject, { ...input, warnsEarly: true }, options),
+};

@@ -1,8 +1,0 @@
-import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
-import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
-
-export function withNote(result: ScenarioResult, note: Diagnostic | undefined): ScenarioResult {
-  if (note === undefined) return result;
-  const noted = { ...result, diagnostics: [...result.diagnostics, note] };
-  return { ...noted, verdict: worstVerdict([result.verdict, scenarioVerdict(noted)]) };
-}

@@ -1,0 +1,14 @@
+import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.js';
+import type { Model } from '../../core/models/model.js';
+import type { HistoryFile } from './readers/normalise/normaliser.js';
+
+/** The file operations that are needed to check a history. */
+export interface HistoryFiles {
+  loadModel(path: string): Promise<Model>;
+  readHistoryFile(
+    file: string,
+    choose: (first: readonly ParsedEvent[], source: HistoryFile) => EventTaker,
+    onBytes: (read: number, of: number | null) => void,
+    stdin?: Uint8Array,
+  ): Promise<HistoryFile>;
+}

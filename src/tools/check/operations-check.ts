@@ -1,0 +1,421 @@
+import { nearest } from '../../core/base/text/nearest.js';
+import { version } from '../../core/base/version.js';
+import { checkBank } from '../../core/checkers/check-bank.js';
+import {
+  type ConditionVerdict,
+  checkHistory,
+  conditionNames,
+  type HistoryCheckOptions,
+  refusalOf,
+} from '../../core/checkers/check-history.js';
+import { comparingResults, IgnoredResults } from '../../core/checkers/ignored-results.js';
+import { MalformedHistory } from '../../core/checkers/linearizability/index.js';
+import { transactionModels } from '../../core/checkers/transactions/index.js';
+import { flatCasAdvice, OperationEvents } from '../../core/histories/operation-events.js';
+import type { ParsedEvent } from '../../core/histories/parsed-event.js';
+import { haveKeysInValues, mayReturn } from '../../core/histories/recognise.js';
+import { UsedValues } from '../../core/histories/used-values.js';
+import type { HistoryWarning } from '../../core/histories/warnings.js';
+import type { Balances } from '../../core/models/bank.js';
+import { isRecord } from '../../core/models/json.js';
+import type { Json, Model } from '../../core/models/model.js';
+import { modelNamed } from '../../core/models/registry.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { HistoryEvent } from '../../core/workloads/history.js';
+import type { CheckReport } from '../../report/index.js';
+import { eventualConditionOf, hintsOf, stateFrom } from './hints.js';
+import { checkTotals, comparesResults } from './increments.js';
+import { warningsOf, withCauses } from './misreading.js';
+import { CHECKING_REFUSALS, unsuccessfulOperations } from './no-success.js';
+import {
+  budgetOf,
+  type CheckHooks,
+  type CheckOptions,
+  choice,
+  historyError,
+  initialOf,
+  memoryOf,
+  totalOf,
+} from './options.js';
+import { ColumnHistory } from './readers/column-history.js';
+import type { HistoryFile } from './readers/normalise/normaliser.js';
+import {
+  type CheckedHistory,
+  Excerpt,
+  type HistoryCounts,
+  type HistoryPicture,
+  historyDocument,
+  historyReport,
+  pictureOf,
+  shownEvents,
+} from './report/histories/index.js';
+import type { JudgedHistory } from './report/warnings.js';
+import { renumbered, usesClientOrder } from './ties.js';
+import { sortedByTime } from './time-order.js';
+import { unusedOptions } from './unused-options.js';
+
+/** The limit on the total number of steps across all searches. Reaching this limit takes about ten seconds. */
+const DEFAULT_BUDGET = 100_000_000;
+
+/** The minimum memory limit for searches. For long histories, the limit grows with the number of events. */
+const LEAST_MEMORY = 160 * 2 ** 20;
+const MEMORY_OF_EVENT = 128;
+
+/** Checks a history of non-transactional operations against a model and a list of consistency conditions. */
+export class OperationsCheck {
+  private readonly asked: Model;
+  private model: Model;
+  private results: IgnoredResults | null = null;
+  private conditions: readonly string[];
+  private readonly options: CheckOptions;
+  private readonly isGuessed: boolean;
+  private readonly history = new ColumnHistory();
+  /** If true, each key is checked as a separate object, regardless of the model. */
+  private keysAreApart: boolean;
+  private readonly remarks: string[] = [];
+  private events: OperationEvents | null = null;
+  private values: UsedValues | null = null;
+  /** The history in which an operation that ends when another starts comes first. */
+  private untied: ColumnHistory | null = null;
+  private restsOnTies = false;
+  private holdsByTimes = true;
+
+  /**
+   * @param condition the default condition
+   * @param isGuessed whether the model was inferred
+   * @throws UsageError if an option does not apply to the model
+   */
+  constructor(model: Model, condition: string, options: CheckOptions, isGuessed = false) {
+    this.isGuessed = isGuessed;
+    refuseLevel(model, options);
+    this.asked = model;
+    this.options = options;
+    this.keysAreApart = options.independent ?? false;
+    this.model = startingWith(initialOf(options), model);
+    this.conditions = conditionsOf(options.condition ?? [condition], model);
+    for (const option of ['total', 'allowOverdraft'] as const) {
+      if (options[option] === undefined || options[option] === false || model === modelNamed('bank')) continue;
+      const name = option === 'total' ? '--total' : '--allow-overdraft';
+      throw new UsageError(`${name} applies only to the bank model, not to a ${model.name}.`);
+    }
+    // Reports invalid options before a long history is read.
+    this.judgingOptions();
+    choice('--nil', options.nil, ['observed', 'unknown']);
+  }
+
+  /** Starts reading a history, given its first events. */
+  begin(first: readonly ParsedEvent[], source: HistoryFile): OperationEvents {
+    const { options } = this;
+    this.history.nameOf = source.nameOf;
+    const independent = this.keysAreApart || haveKeysInValues(first);
+    if (independent && !this.keysAreApart)
+      this.remarks.push('The values are pairs [key value], so each key is checked separately, as with --independent.');
+    this.keysAreApart = independent;
+    const nil = choice('--nil', options.nil, ['observed', 'unknown']) ?? 'observed';
+    this.values = new UsedValues(this.model, source.warnings);
+    this.events = new OperationEvents({ model: this.model, independent, nil }, this.history, this.values);
+    return this.events;
+  }
+
+  /** @throws UsageError if the history is malformed */
+  judge(file: string, source: HistoryFile, hooks: CheckHooks): JudgedHistory {
+    const { checked, picture } = this.check(file, source, hooks);
+    return reportOf(checked, picture);
+  }
+
+  /** Returns the number of events, and the results from which `reportOf` builds the report. */
+  check(file: string, source: HistoryFile, { onProgress, withPicture }: CheckHooks) {
+    const { history, asked } = this;
+    this.results = new IgnoredResults(comparingResults(this.model, history));
+    this.model = this.results.model;
+    this.refuseMissingValues(file, source);
+    this.waiveOrder();
+    if (this.isGuessed) this.refuseOtherReads(file);
+    const finalReads = this.expectEventualConsistency() ? { finalReads: this.events!.finalReads } : {};
+    const options = { ...this.judgingOptions(), ...finalReads };
+    const judgements = this.conditions.map((name) => {
+      if (history.length === 0) return nothingIn(source, name);
+      onProgress?.({ phase: 'check', condition: name, search: null });
+      return this.judgeWithTies(file, source, name, {
+        ...options,
+        onTurn: (search) => onProgress?.({ phase: 'check', condition: name, search }),
+      });
+    });
+    const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
+    if (hasPassed && source.clock.contradiction !== null) this.holdsByTimes = this.passesByTimes(file, source, options);
+    const hints = hintsOf({ history, model: this.model, judgements, options: this.options });
+    const counts = countsOf(history, source);
+    const checked: CheckedHistory = {
+      ...{ file, format: source.format, model: asked.name },
+      excerpt: new Excerpt(history, shownEvents(judgements)),
+      lineOf: (event) => history.lineOf(event),
+      counts,
+      judgements,
+      remarks: [...this.remarks, ...unusedOptions(this.options, this.conditions, this.model), ...hints],
+      warnings: this.warnings(source, judgements, counts),
+      onlyClient: source.onlyClient,
+      inferredOutcome: source.fields.inferredOutcome,
+    };
+    const picture = withPicture ? pictureOf(history, judgements, checked.lineOf) : null;
+    return { checked, picture, events: history.length };
+  }
+
+  /** Without values, every write would store null and every read would return it. */
+  private refuseMissingValues(file: string, source: HistoryFile): void {
+    const { isBuiltIn, hasArguments, hasResults } = this.values!;
+    if (!isBuiltIn || source.fields.supplies('value')) return;
+    // An increment has a default argument.
+    const lacksArguments = hasArguments === false && this.asked !== modelNamed('counter');
+    const lacksResults = hasResults === false && !source.fields.supplies('output');
+    if (!lacksArguments && !lacksResults) return;
+    const message = `${file}: a ${this.model.name} needs the values that were ${lacksArguments ? 'written' : 'read'}, but no field gives them.`;
+    throw withCauses(new UsageError(message, "Name that field 'value'."), source);
+  }
+
+  private warnings(
+    source: HistoryFile,
+    judgements: readonly ConditionVerdict[],
+    counts: HistoryCounts,
+  ): readonly HistoryWarning[] {
+    if (source.format === null) return [];
+    for (const [f, line] of source.bareFailures) this.values!.seeBareFailure(this.events!.nameInModel(f), line);
+    if (this.values!.hasTotals && !this.conditions.some(comparesResults))
+      this.values!.ignoreTotals('only linearizable and sequential check the results of increments');
+    for (const { event, message } of this.results!.in(this.history))
+      source.warnings.add(message, this.history.lineOf(event), message);
+    if (this.values!.isBuiltIn && counts.keys > 1 && !this.model.perKey && !this.keysAreApart)
+      source.warnings.addDoubt(
+        'keys',
+        null,
+        `The keys were ignored, because a ${this.model.name} is one object. To check each key separately, use --independent.`,
+      );
+    const conflicting = judgements.flatMap(({ linearizability }) => linearizability?.coreEvents ?? []);
+    const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
+    const misreadings = warningsOf(source, {
+      conflictingLines: new Set(conflicting.map((event) => this.history.lineOf(event))),
+      hasPassed,
+      needsClientOrder: this.conditions.some(usesClientOrder),
+      restsOnTies: this.restsOnTies,
+      holdsByTimes: this.holdsByTimes,
+    });
+    if (!hasPassed) return misreadings;
+    const checksRefusals =
+      this.options.fail === 'observed' && this.conditions.some((name) => CHECKING_REFUSALS.includes(name));
+    return [...misreadings, ...unsuccessfulOperations(this.history, this.model, checksRefusals)];
+  }
+
+  /**
+   * Rejects a read that contradicts the inferred model. Such a contradiction is possible if the model was inferred from
+   * initial operations that contained no reads.
+   */
+  private refuseOtherReads(file: string): void {
+    const { history, model } = this;
+    for (let index = 0; index < history.length; index++) {
+      const { type, f, value } = history.at(index) as HistoryEvent;
+      if (type !== 'ok' || value === undefined || value === null || !model.operations[f]?.readOnly) continue;
+      if (mayReturn(model, value as Json)) return;
+      const message = `'${f}' returned ${JSON.stringify(value).slice(0, 60)}, which does not fit the model ${model.name} that was inferred from the earlier operations`;
+      throw historyError(file, history.lineOf(index), `${message}; choose one with --model`);
+    }
+  }
+
+  /**
+   * If a test drains its queue, checks only that every element was dequeued. A test of queue ordering would not need to
+   * drain the queue.
+   */
+  private waiveOrder(): void {
+    if (!this.events!.hasDrains || this.options.condition !== undefined || this.conditions[0] !== 'linearizable')
+      return;
+    this.conditions = ['every-element'];
+    this.remarks.push(
+      'This test drains its queue, so the check requires only that every element was dequeued, in any order. Use --condition linearizable to check the order too.',
+    );
+  }
+
+  /**
+   * Maelstrom's broadcast, g-set and counter workloads require only eventual consistency. A history from one of these
+   * workloads can be recognised by its broadcasts or final reads.
+   *
+   * @returns whether the default condition checks only eventual consistency
+   */
+  private expectEventualConsistency(): boolean {
+    const { hasBroadcasts, finalReads } = this.events!;
+    const condition = eventualConditionOf(this.asked);
+    if (condition === null || this.options.condition !== undefined) return false;
+    if (this.isGuessed && (hasBroadcasts || finalReads.size > 0)) {
+      this.conditions = [condition];
+      this.remarks.push(
+        `This looks like a test of eventual consistency, so it is checked with ${condition}. Use --condition linearizable for a stricter check.`,
+      );
+    }
+    return this.conditions[0] === condition;
+  }
+
+  /** Operations with equal times are concurrent, except in a condition that uses the order of each client. */
+  private judgeWithTies(
+    file: string,
+    source: HistoryFile,
+    name: string,
+    options: HistoryCheckOptions,
+  ): ConditionVerdict {
+    const judge = (history: ColumnHistory) => this.judgeOne(file, source, history, name, options);
+    if (!source.hasTies) return judge(this.history);
+    if (usesClientOrder(name) && source.fields.supplies('process')) {
+      const untied = this.withoutTies(source);
+      const inOrder = judge(untied);
+      if (inOrder.verdict !== 'inconclusive') return renumbered(inOrder, untied, this.history);
+      // The search is fast only if the history is linearizable, which it may no longer be once its ties are ordered.
+      const relaxed = judge(this.history);
+      if (relaxed.verdict === 'pass')
+        source.warnings.addDoubt(
+          'tied-order',
+          null,
+          `The search could not decide ${name} in each client's order, so operations with equal times count as concurrent. Record the times with more digits.`,
+        );
+      return relaxed;
+    }
+    const judgement = judge(this.history);
+    this.restsOnTies ||= judgement.verdict === 'pass' && judge(this.withoutTies(source)).verdict === 'fail';
+    return judgement;
+  }
+
+  /** Whether the conditions also hold if the events are taken in the order of their times. */
+  private passesByTimes(file: string, source: HistoryFile, options: HistoryCheckOptions): boolean {
+    // The events of a drain, and of a record with a start and an end, have no position among the times.
+    if (this.events!.hasDrains || source.calls !== null) return false;
+    const { history, finalReads } = sortedByTime(this.history, source, options.finalReads);
+    const sorted = { ...options, ...(finalReads && { finalReads }) };
+    return this.conditions.every((name) => this.judgeOne(file, source, history, name, sorted).verdict === 'pass');
+  }
+
+  private withoutTies(source: HistoryFile): ColumnHistory {
+    if (this.untied === null) {
+      this.untied = new ColumnHistory();
+      this.untied.nameOf = source.nameOf;
+      source.replayWithoutTies(new OperationEvents(this.events!.meaning, this.untied));
+    }
+    return this.untied;
+  }
+
+  /** Reports a malformed history with the line of the first invalid event. */
+  private judgeOne(
+    file: string,
+    source: HistoryFile,
+    history: ColumnHistory,
+    name: string,
+    options: HistoryCheckOptions,
+  ): ConditionVerdict {
+    const { model } = this;
+    try {
+      if (this.values!.hasTotals && comparesResults(name)) return this.judgeTotals(history, name, options);
+      if (this.asked !== modelNamed('bank')) return checkHistory(history, model, name, options);
+      return checkBank(history, model === this.asked ? null : (model.initial as Balances), name, options);
+    } catch (error) {
+      if (!(error instanceof MalformedHistory)) throw error;
+      const event = history.at(error.event)!;
+      const advice = Object.hasOwn(model.operations, event.f) ? flatCasAdvice(event) : '';
+      throw withCauses(historyError(file, history.lineOf(error.event), error.message + advice), source);
+    }
+  }
+
+  private judgeTotals(history: ColumnHistory, name: string, options: HistoryCheckOptions): ConditionVerdict {
+    const judgement = checkTotals(history, this.model, name, options);
+    if (judgement.verdict !== 'fail' || !this.values!.mayTotalsBeEchoes) return judgement;
+    this.values!.ignoreTotals(
+      'every increment returns its amount, or the same number. As totals, these results are wrong. If they are not totals, remove them',
+    );
+    return checkHistory(history, this.model, name, options);
+  }
+
+  private judgingOptions() {
+    const { options, history } = this;
+    const total = totalOf(options);
+    return {
+      ...(this.keysAreApart ? { perKey: true } : {}),
+      refusals: choice('--fail', options.fail, ['dropped', 'observed']) ?? 'dropped',
+      budget: budgetOf(options, DEFAULT_BUDGET),
+      memory: memoryOf(options) ?? Math.max(LEAST_MEMORY, MEMORY_OF_EVENT * history.length),
+      witness: options.witness ?? false,
+      ...(total === undefined ? {} : { total }),
+      allowOverdraft: options.allowOverdraft ?? false,
+    };
+  }
+}
+
+/** The result for a history without operations. */
+function nothingIn({ format }: HistoryFile, condition: string): ConditionVerdict {
+  const detail = format === null ? 'the file is empty' : 'the file has no client operations';
+  return { condition, verdict: 'inconclusive', detail, events: [], linearizability: null };
+}
+
+/** The same model with a different initial value. */
+function startingWith(initial: Json | undefined, model: Model): Model {
+  if (initial === undefined) return model;
+  const state = stateFrom(initial, model);
+  const shape = (value: Json) => (Array.isArray(value) ? 'a list' : isRecord(value) ? 'a map' : `a ${typeof value}`);
+  if (model.initial !== null && shape(state) !== shape(model.initial))
+    throw new UsageError(`--initial: a ${model.name} holds ${shape(model.initial)}, not ${JSON.stringify(initial)}.`);
+  return { ...model, initial: state };
+}
+
+function refuseLevel(model: Model, { level }: CheckOptions): void {
+  if (level === undefined) return;
+  throw new UsageError(
+    `--level applies only to transactional models (${transactionModels.join(', ')}), not to '${model.name}'.`,
+    `To check this model against another condition, use --condition ${conditionNames.slice(1).join(', ')}.`,
+  );
+}
+
+function conditionsOf(texts: readonly string[], model: Model): readonly string[] {
+  for (const text of texts) {
+    if (!conditionNames.includes(text)) {
+      const meant = nearest(text, conditionNames);
+      const hint = meant === null ? `Conditions: ${conditionNames.join(', ')}.` : `Did you mean '${meant}'?`;
+      throw new UsageError(`Unknown condition '${text}'.`, hint);
+    }
+    const why = refusalOf(text, model);
+    if (why !== null) throw new UsageError(`The condition '${text}' does not apply to a ${model.name}: ${why}.`);
+  }
+  return [...new Set(texts)];
+}
+
+export function reportOf(checked: CheckedHistory, picture: HistoryPicture | null): JudgedHistory {
+  const report: CheckReport = {
+    ...judgedHistory(checked),
+    text: (how) => historyReport(checked, how),
+    document: () => historyDocument(checked, version),
+    picture,
+  };
+  const hasNothingToCheck =
+    checked.counts.ok === 0 && report.verdicts.every(({ verdict }) => verdict === 'inconclusive');
+  return { report, warnings: checked.warnings, onlyClient: checked.onlyClient, hasNothingToCheck };
+}
+
+function judgedHistory({
+  file,
+  model,
+  judgements,
+  lineOf,
+}: CheckedHistory): Pick<CheckReport, 'file' | 'model' | 'verdicts'> {
+  const verdicts = judgements.map(({ condition, verdict, detail, events, linearizability }) => {
+    const last = linearizability?.violation?.event ?? events.at(-1);
+    const line = last === undefined ? null : lineOf(last);
+    return { name: condition, verdict, detail, line };
+  });
+  return { file, model, verdicts };
+}
+
+function countsOf(history: ColumnHistory, { ignored, calls, fields }: HistoryFile): HistoryCounts {
+  const counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
+  const owners = fields.supplies('process') ? calls : null;
+  const processes = new Set<number>();
+  const keys = new Set<string>();
+  for (let index = 0; index < history.length; index++) {
+    const { type, process, key } = history.at(index) as HistoryEvent;
+    counts[type]++;
+    processes.add(owners?.ownerOf(process) ?? process);
+    if (type === 'invoke') keys.add(key);
+  }
+  const { invoke, ok, fail, info } = counts;
+  return { ok, fail, info, open: invoke - ok - fail - info, processes: processes.size, keys: keys.size, ignored };
+}

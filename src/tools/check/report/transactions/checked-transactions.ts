@@ -1,0 +1,20 @@
+import type {
+  LevelVerdict,
+  TransactionModel,
+  TransactionsResult,
+} from '../../../../core/checkers/transactions/index.js';
+import type { HistoryFormat } from '../../readers/records/record-source.js';
+
+/** A transaction history file and the results of checking it. */
+export interface CheckedTransactions {
+  /** The path as it was given, with forward slashes. */
+  readonly file: string;
+  readonly format: HistoryFormat | null;
+  readonly model: TransactionModel;
+  /** The number of lines that were ignored because they come from processes other than clients. */
+  readonly ignored: number;
+  readonly result: TransactionsResult;
+  readonly judgement: LevelVerdict;
+  /** Notes on how the history was interpreted. */
+  readonly remarks: readonly string[];
+}

@@ -1,0 +1,137 @@
+import { nearest } from '../../core/base/text/nearest.js';
+import { version } from '../../core/base/version.js';
+import {
+  type Anomaly,
+  anomalyNamed,
+  checkLevel,
+  checkTransactions,
+  DEFAULT_BUDGET,
+  type Level,
+  levels,
+  type SessionLevel,
+  sessionLevels,
+  TransactionLog,
+  type TransactionModel,
+} from '../../core/checkers/transactions/index.js';
+import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.js';
+import { UsageError } from '../../core/options/usage-error.js';
+import type { CheckReport } from '../../report/index.js';
+import { warningsOf } from './misreading.js';
+import { unsuccessfulTransactions } from './no-success.js';
+import { budgetOf, type CheckOptions, choice } from './options.js';
+import type { HistoryFile } from './readers/normalise/normaliser.js';
+import { type CheckedTransactions, transactionsDocument, transactionsReport } from './report/transactions/index.js';
+import type { JudgedHistory } from './report/warnings.js';
+import { usesClientOrder } from './ties.js';
+
+/** Finds the isolation levels that a history violates, and checks whether the history satisfies the requested level. */
+export class TransactionsCheck {
+  private readonly model: TransactionModel;
+  private readonly level: Level | SessionLevel;
+  private readonly budget: number;
+  private readonly nil: 'observed' | 'unknown';
+  private readonly log: TransactionLog;
+
+  /** @throws UsageError if an option does not apply to transactions */
+  constructor(model: TransactionModel, options: CheckOptions) {
+    refuseOthers(model, options);
+    this.model = model;
+    this.level = levelOf(options.level);
+    this.budget = budgetOf(options, DEFAULT_BUDGET);
+    this.nil = choice('--nil', options.nil, ['observed', 'unknown']) ?? 'observed';
+    this.log = new TransactionLog(model, this.nil);
+  }
+
+  begin(_first: readonly ParsedEvent[], source: HistoryFile): EventTaker {
+    return this.takerFor(this.log, source);
+  }
+
+  judge(file: string, source: HistoryFile): JudgedHistory {
+    const { format, ignored, onlyClient } = source;
+    const { model } = this;
+    const { result, judgement, restsOnTies } = this.judgeWithTies(source);
+    const checked: CheckedTransactions = { file, format, model, ignored, result, judgement, remarks: [] };
+    const aboutOf = ({ name: anomaly }: Anomaly) => anomalyNamed(anomaly).about;
+    const { level: name, verdict, detail } = judgement;
+    const line = verdict === 'pass' ? null : (result.anomalies[0]?.transactions[0]?.calledLine ?? null);
+    const report: CheckReport = {
+      ...{ file, model, verdicts: [{ name, verdict, detail, line }] },
+      text: (how) => transactionsReport(checked, { ...how, levels, aboutOf }),
+      document: () => transactionsDocument(checked, aboutOf, version),
+    };
+    // Only this level uses real time.
+    const holdsByTimes = name !== 'strict-serializable';
+    const reading = {
+      hasPassed: verdict === 'pass',
+      needsClientOrder: usesClientOrder(name),
+      restsOnTies,
+      holdsByTimes,
+    };
+    const gaps = reading.hasPassed ? unsuccessfulTransactions(this.log) : [];
+    return { report, warnings: [...warningsOf(source, reading), ...gaps], onlyClient };
+  }
+
+  /** Transactions with equal times are concurrent, except at a level that uses the order of each client. */
+  private judgeWithTies(source: HistoryFile) {
+    const tied = this.judgeLog(this.log);
+    const byClient = usesClientOrder(this.level) && source.fields.supplies('process');
+    const usesOrder = byClient || this.level === 'strict-serializable';
+    if (!source.hasTies || !usesOrder) return { ...tied, restsOnTies: false };
+    const log = new TransactionLog(this.model, this.nil);
+    source.replayWithoutTies(this.takerFor(log, source));
+    const untied = this.judgeLog(log);
+    const differs = tied.judgement.verdict === 'pass' && untied.judgement.verdict === 'fail';
+    return byClient && differs ? { ...untied, restsOnTies: false } : { ...tied, restsOnTies: differs };
+  }
+
+  private judgeLog(log: TransactionLog) {
+    const result = checkTransactions(log, { budget: this.budget });
+    return { result, judgement: checkLevel(result, this.level) };
+  }
+
+  /**
+   * Some tests label a transaction `read` or `write`. The label is redundant, because the transaction's steps carry the
+   * same information.
+   */
+  private takerFor(log: TransactionLog, source: HistoryFile): EventTaker {
+    log.nameOf = source.nameOf;
+    return {
+      take: (event, line) => {
+        const { type, value } = event;
+        if (type === 'ok' && value === undefined)
+          source.warnings.addDoubt(
+            'no-result',
+            line,
+            "This response has no field 'value', so no read of its transaction was checked. Add the steps with their results.",
+          );
+        const isTransaction = type !== 'invoke' || Array.isArray(value);
+        log.append({ ...event, key: event.key ?? '', f: isTransaction ? 'txn' : event.f }, line);
+      },
+    };
+  }
+}
+
+function levelOf(text: string | undefined): Level | SessionLevel {
+  const known = [...levels, ...sessionLevels];
+  if (text === undefined) return 'strict-serializable';
+  const level = known.find((each) => each === text);
+  if (level !== undefined) return level;
+  const meant = nearest(text, known);
+  throw new UsageError(
+    `Unknown isolation level '${text}'.`,
+    meant === null ? `Levels: ${known.join(', ')}.` : `Did you mean '${meant}'?`,
+  );
+}
+
+/** Rejects options that apply only to non-transactional operations. */
+function refuseOthers(model: TransactionModel, options: CheckOptions): void {
+  const { condition, independent, fail, witness, initial, total, allowOverdraft } = options;
+  const given = {
+    ...{ '--condition': condition, '--independent': independent, '--fail': fail, '--witness': witness },
+    ...{ '--initial': initial, '--total': total, '--allow-overdraft': allowOverdraft },
+  };
+  for (const [option, value] of Object.entries(given)) {
+    if (value !== undefined && value !== false)
+      throw new UsageError(`${option} applies only to single operations, not to ${model} transactions.`);
+  }
+}

@@ -1,0 +1,11 @@
+import type { Verdict } from '../../../core/runner/result.js';
+import { explorationVerdict } from '../../../core/verdicts/exploration.js';
+import { verdictOfFact } from '../../../core/verdicts/verdicts.js';
+import type { ExplorationResult } from '../result.js';
+import { AN_OUTCOME } from '../search/search-goal.js';
+
+/** A list of outcomes passes only if it is complete, even if it is empty. */
+export function verdictOfSearch(result: Omit<ExplorationResult, 'verdict'>): Verdict {
+  if (result.question.goal !== AN_OUTCOME || result.found !== null) return explorationVerdict(result);
+  return result.searched?.isComplete ? 'pass' : verdictOfFact('search-incomplete');
+}

@@ -1,0 +1,23 @@
+import { STEPS } from '../../../core/runner/steps/example-error.js';
+import { failedSteps } from '../errors.js';
+import { cutsOf, viewsOf } from '../goals/state-goal.js';
+import { SchedulePlayer } from '../replay/play.js';
+import { AN_OUTCOME } from '../search/search-goal.js';
+import type { Progress } from './progress.js';
+import type { Setup } from './setup.js';
+
+/**
+ * Plays the `given` and `steps` of a worked example, which may violate a property before the search begins.
+ * @throws Unexplorable if a step is impossible
+ */
+export function playExample({ scenario, question, earlier }: Setup, progress: Progress): Progress {
+  if (scenario.steps === undefined) return progress;
+  const player = new SchedulePlayer(scenario, { clocks: 'stepped' }, { steps: 0, record: false });
+  if (question.goal === AN_OUTCOME) player.onEvent = () => earlier.record(scenario, player);
+  player.start();
+  const [violation] = player.violations;
+  if (violation !== undefined) return { ...progress, cuts: cutsOf(player), engineFinding: { ...violation, path: [] } };
+  const stuck = player.run.observers.checker.facts.find(({ property }) => property === STEPS);
+  if (stuck !== undefined) throw failedSteps(stuck.message);
+  return { ...progress, start: viewsOf(scenario, player), cuts: cutsOf(player) };
+}

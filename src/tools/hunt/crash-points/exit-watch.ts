@@ -1,0 +1,42 @@
+import type { Listener } from '../../../core/sim/listening/listener.js';
+import type { NodeId } from '../../../core/sim/message.js';
+import type { Simulation } from '../../../core/sim/simulation.js';
+import type { ScratchFiles } from '../../../programs/index.js';
+import type { Activity } from './activity.js';
+import type { Attempt } from './plan.js';
+import { type Remains, StateKeys } from './state-keys.js';
+
+/** Previews the restart that directly follows a disk error, for a program that exits without a response. */
+export class ExitWatch {
+  /** Null if only a run can show what that restart leaves. */
+  key: string | null = null;
+  private readonly attempt: Attempt;
+  private readonly scratch: ScratchFiles;
+  private readonly remains: Remains;
+
+  constructor(attempt: Attempt, scratch: ScratchFiles, remains: Remains) {
+    this.attempt = attempt;
+    this.scratch = scratch;
+    this.remains = remains;
+  }
+
+  listeners(simulation: Simulation, activity: Activity): readonly Listener[] {
+    const { origin, point } = this.attempt;
+    const keys = new StateKeys(simulation, origin, this.scratch);
+    const isTarget = (node: NodeId) => simulation.nameOf(node) === point.node;
+    let outputsAtError: string | null = null;
+    activity.onOperation = (node, index) => {
+      keys.onOperation(node, index);
+      if (index === point.index && isTarget(node)) outputsAtError = keys.outputsOf(node);
+    };
+    const onCrash: Listener['onCrash'] = (node, { exited }) => {
+      if (outputsAtError === null || !isTarget(node)) return;
+      const { reachedUs, record } = activity.operations.get(point.node)!.at(-1)!;
+      // The restart must not interrupt a program that tidies its files before it exits.
+      const isIdleByThen = reachedUs <= point.answeredUs && record.op !== 'sync';
+      if (exited && isIdleByThen && keys.outputsOf(node) === outputsAtError) this.key = keys.keyOf(node, this.remains);
+      outputsAtError = null;
+    };
+    return [keys.listener(), { onCrash }];
+  }
+}

@@ -1,0 +1,54 @@
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import type { ScenarioText } from '../../core/scenario/text/scenario-text.js';
+import { commandVerdict } from '../../core/verdicts/verdicts.js';
+import { diagnosticText } from '../../report/terminal/verdict.js';
+import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.js';
+import { sweep } from './sweep.js';
+import { LESSON_FILE } from './witness.js';
+
+/** The combined result of running every seed and variant of an exercise. */
+export interface Mark {
+  readonly isSolved: boolean;
+  /** The reasons why the scenario did not pass, with one sentence for each. */
+  readonly reasons: readonly string[];
+  /** What the student reads after the verdict. */
+  readonly feedback: string;
+  /** A seed and variant that demonstrate the failure. `seed` is null if no single seed demonstrates it. */
+  readonly seed: number | null;
+  readonly variant: string | null;
+}
+
+/** @throws Error if the scenario is invalid or has too many seeds */
+export function examine(source: ScenarioText, custom?: ProtocolDefinition): Mark {
+  return markOf(sweep({ file: LESSON_FILE, ...source }, custom));
+}
+
+export function markOf(results: readonly ScenarioResult[]): Mark {
+  const { verdict } = commandVerdict(results);
+  const worst = verdict === 'pass' ? undefined : results.find((result) => result.verdict === verdict);
+  return {
+    isSolved: verdict === 'pass',
+    reasons: worst === undefined ? [] : whyNotPassed(worst),
+    feedback: worst === undefined ? successInWords(results) : failureInWords(worst),
+    seed: worst === undefined ? null : seedToShow(worst),
+    variant: worst?.scenario.variant ?? null,
+  };
+}
+
+function whyNotPassed(result: ScenarioResult): readonly string[] {
+  const { scenario, evidence, diagnostics } = result;
+  const failure = evidence.firstFailure;
+  const reasons = [
+    ...(failure === null ? [] : [`seed ${failure.seed}: ${failure.violation.message}`]),
+    ...unmet(result).map((expectation) => unmetInWords(expectation, result)),
+    ...diagnostics.filter(({ severity }) => severity === 'inconclusive').map(diagnosticText),
+  ];
+  return scenario.variant === null ? reasons : reasons.map((reason) => `${scenario.variant}: ${reason}`);
+}
+
+function seedToShow(result: ScenarioResult): number | null {
+  return (
+    result.evidence.firstFailure?.seed ?? unmet(result).find(({ firstSeed }) => firstSeed !== null)?.firstSeed ?? null
+  );
+}

@@ -1,0 +1,51 @@
+import { UsageError } from '../../core/options/usage-error.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import type { ScenarioResult } from '../../core/runner/result.js';
+import { withoutPause } from '../../core/runner/turns.js';
+import type { LayersInput } from '../../core/scenario/layers/layers.js';
+import { countSeeds } from '../../core/scenario/sections/seeds.js';
+import { Collector } from '../../operations/workers/jobs/seeds/collector.js';
+import { planReruns } from '../../operations/workers/jobs/seeds/rerun-plan.js';
+import { withReruns } from '../../operations/workers/jobs/seeds/reruns.js';
+import { runOne } from '../../operations/workers/jobs/seeds/run-one.js';
+import { eachSeed, selectSeeds } from '../../operations/workers/jobs/seeds/seeds.js';
+import { scenariosIn } from './witness.js';
+
+/** The maximum number of seeds per variant. A page keeps the result of every run in memory. */
+const MOST_SEEDS = 500;
+
+/**
+ * Runs all seeds of all variants in this thread, with the reruns and the collector that `splitbrain run` uses.
+ *
+ * @throws InvalidScenario, or UsageError if only the command line can run the scenario
+ */
+export function sweep(
+  input: LayersInput,
+  custom?: ProtocolDefinition,
+  onProgress: (fraction: number) => void = () => {},
+): readonly ScenarioResult[] {
+  const scenarios = scenariosIn(input, custom);
+  if (scenarios.some(({ find }) => find !== undefined))
+    throw new UsageError("A search cannot run here. Remove 'find', or use splitbrain run.");
+  const counts = scenarios.map(({ run }) => countSeeds(run.seeds));
+  const most = Math.max(...counts);
+  if (most > MOST_SEEDS)
+    throw new UsageError(`The scenario has ${most} seeds. Choose at most ${MOST_SEEDS}, or use splitbrain run.`);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const jobs = scenarios.map((scenario) => ({ scenario, seeds: selectSeeds(scenario.run.seeds, {}) }));
+  const collector = new Collector(jobs, {
+    maxFailures: Number.POSITIVE_INFINITY,
+    fewerWillDo: () => false,
+  });
+  for (const [index, { scenario, seeds }] of jobs.entries()) {
+    const planned = { scenario, seeds, isUserCode: custom !== undefined, strict: false, checkDeterminism: false };
+    for (const seed of eachSeed(seeds.ranges)) {
+      if (collector.isDone) break;
+      const outcome = withoutPause(runOne(scenario, seed, planned));
+      collector.take(index, withoutPause(withReruns(outcome, scenario, planReruns([seed], planned)[seed]!)));
+      onProgress(collector.seedsRun / total);
+    }
+  }
+  collector.end();
+  return collector.results;
+}

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { explainFailures } from '../../../src/operations/sweeps/explain-failures.js';
+import type { Subject } from '../../../src/operations/workers/jobs/subject.js';
+import type { WorkerPool } from '../../../src/operations/workers/pool/pool.js';
+import { Stop } from '../../../src/operations/workers/pool/stop.js';
+import { failed } from '../../report/fixtures.js';
+
+it.each([
+  ['interrupt', 'the command was interrupted'],
+  ['expire', 'time ran out'],
+] as const)('says why a trace is missing after %s()', async (method, reason) => {
+  const [stop, warnings] = [new Stop(undefined), [] as string[]];
+  stop[method]();
+  const pool = { run: async () => ({ kind: 'stopped', cause: 'aborted', started: true }) } as unknown as WorkerPool;
+  const subjects = [{ scenario: failed.scenario } as Subject];
+  await explainFailures([failed], {
+    subjects,
+    strict: false,
+    jobs: 1,
+    stop,
+    pool,
+    onWarning: (text) => warnings.push(text),
+  });
+  expect(warnings).toEqual([expect.stringContaining(`is missing: ${reason}`)]);
+});
