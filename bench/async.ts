@@ -4,8 +4,8 @@
  *
  *   npm run build && npm run bench -- async
  */
-import { costOf } from './lib/command.js';
-import { printTable } from './lib/table.js';
+import { costOf } from './lib/command.ts';
+import { printTable } from './lib/table.ts';
 
 const asClass = ['--set', 'protocol={ use: ../../bench/lib/register.js }', '--set', 'clients.retry.attempts=1'];
 const short = ['--set', 'run={ for: 100ms, settle: 0 }', '--set', 'faults=[]', '--set', 'expect.eventually=[]'];

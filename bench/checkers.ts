@@ -1,7 +1,7 @@
-import { checkLinearizability, type LinearizabilityResult } from '../src/core/checkers/linearizability/index.js';
-import type { Json, Model } from '../src/core/models/model.js';
-import { modelNamed } from '../src/core/models/registry.js';
-import type { HistoryEvent } from '../src/core/workloads/history.js';
+import { checkLinearizability, type LinearizabilityResult } from '../src/core/checkers/linearizability/index.ts';
+import type { Json, Model } from '../src/core/models/model.ts';
+import { modelNamed } from '../src/core/models/registry.ts';
+import type { HistoryEvent } from '../src/core/workloads/history.ts';
 import {
   draws,
   type GeneratorOptions,
@@ -9,7 +9,7 @@ import {
   pick,
   type Random,
   randomOf,
-} from '../test/core/checkers/linearizability/generate.js';
+} from '../test/core/checkers/linearizability/generate.ts';
 
 /**
  * Benchmarks the linearizability checker on generated histories, single-threaded and after warm-up. Prints the median

@@ -5,9 +5,9 @@
  *   npm run build && npm run bench -- etcd
  */
 import { execFileSync } from 'node:child_process';
-import { ETCD, realCost } from './lib/clusters.js';
-import { costOf } from './lib/command.js';
-import { printTable } from './lib/table.js';
+import { ETCD, realCost } from './lib/clusters.ts';
+import { costOf } from './lib/command.ts';
+import { printTable } from './lib/table.ts';
 
 const SECONDS = 30;
 

@@ -4,11 +4,11 @@
  *     npm run bench -- faults
  */
 
-import { runSeed } from '../src/core/runner/run.js';
-import { resultOfSeed } from '../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../src/core/scenario/index.js';
-import { defaultRegistry } from '../src/operations/default-registry.js';
-import { printTable } from './lib/table.js';
+import { runSeed } from '../src/core/runner/run.ts';
+import { resultOfSeed } from '../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../src/core/scenario/index.ts';
+import { defaultRegistry } from '../src/operations/default-registry.ts';
+import { printTable } from './lib/table.ts';
 
 const FAULTS = { few: 500, many: 5000 };
 const ROUNDS = 3;

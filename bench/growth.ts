@@ -4,11 +4,11 @@
  *
  *     npm run bench -- growth
  */
-import { floor } from './lib/floor.js';
-import { compare, type Work } from './lib/measure.js';
-import { printPlot } from './lib/table.js';
-import { printTenfold } from './lib/tenfold.js';
-import { gossip, ping, scenarioOf, seedsOf } from './lib/workloads.js';
+import { floor } from './lib/floor.ts';
+import { compare, type Work } from './lib/measure.ts';
+import { printPlot } from './lib/table.ts';
+import { printTenfold } from './lib/tenfold.ts';
+import { gossip, ping, scenarioOf, seedsOf } from './lib/workloads.ts';
 
 function curve<T extends number | string>(title: string, values: readonly T[], work: (value: T) => Work): void {
   const points = values.map((value) => {

@@ -4,9 +4,9 @@
  *
  *     npm run build && npm run bench -- jobs
  */
-import { costOf } from './lib/command.js';
-import { median } from './lib/measure.js';
-import { printTable, type Row } from './lib/table.js';
+import { costOf } from './lib/command.ts';
+import { median } from './lib/measure.ts';
+import { printTable, type Row } from './lib/table.ts';
 
 const SWEEP = ['bin/splitbrain.js', 'run', 'scenarios/raft/leader-crash.yaml', '--quiet'];
 const SEEDS = [5, 20, 50, 99, 200];

@@ -4,11 +4,11 @@
  *
  *     npm run bench -- kernel
  */
-import { apart } from './lib/apart.js';
-import { floor } from './lib/floor.js';
-import { compare, type Work } from './lib/measure.js';
-import { printTable, type Row } from './lib/table.js';
-import { galleryScenario, gossip, ping, scenarioOf, seedsOf } from './lib/workloads.js';
+import { apart } from './lib/apart.ts';
+import { floor } from './lib/floor.ts';
+import { compare, type Work } from './lib/measure.ts';
+import { printTable, type Row } from './lib/table.ts';
+import { galleryScenario, gossip, ping, scenarioOf, seedsOf } from './lib/workloads.ts';
 
 const reference = floor();
 

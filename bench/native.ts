@@ -5,9 +5,9 @@
  *   npm run build && npm run bench -- native
  */
 import { execFileSync } from 'node:child_process';
-import { type Cluster, ETCD, REDIS, realCost } from './lib/clusters.js';
-import { type Cost, costOf } from './lib/command.js';
-import { printTable, type Row } from './lib/table.js';
+import { type Cluster, ETCD, REDIS, realCost } from './lib/clusters.ts';
+import { type Cost, costOf } from './lib/command.ts';
+import { printTable, type Row } from './lib/table.ts';
 
 /** The value of `run.for` in native.yaml. */
 const SECONDS = 30;

@@ -7,9 +7,9 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { version } from '../src/core/base/version.js';
-import { median } from './lib/measure.js';
-import { printTable } from './lib/table.js';
+import { version } from '../src/core/base/version.ts';
+import { median } from './lib/measure.ts';
+import { printTable } from './lib/table.ts';
 
 const ROUNDS = 5;
 const builds = resolve('.builds/peers');

@@ -5,11 +5,11 @@
  *     npm run build && npm run bench -- start
  */
 import { readFileSync } from 'node:fs';
-import { loadScenarios } from '../src/core/scenario/index.js';
-import { defaultRegistry } from '../src/operations/default-registry.js';
-import { type Cost, costOf } from './lib/command.js';
-import { median } from './lib/measure.js';
-import { printTable, type Row } from './lib/table.js';
+import { loadScenarios } from '../src/core/scenario/index.ts';
+import { defaultRegistry } from '../src/operations/default-registry.ts';
+import { type Cost, costOf } from './lib/command.ts';
+import { median } from './lib/measure.ts';
+import { printTable, type Row } from './lib/table.ts';
 
 const TIMES = 15;
 const gallery = 'scenarios/raft/leader-crash.yaml';

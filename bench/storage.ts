@@ -4,8 +4,8 @@
  *
  *   npm run build && npm run bench -- storage
  */
-import { costOf } from './lib/command.js';
-import { printTable } from './lib/table.js';
+import { costOf } from './lib/command.ts';
+import { printTable } from './lib/table.ts';
 
 /** The node writes 10 MB before each crash. */
 async function cpuMs(crashes: number): Promise<number> {

@@ -4,9 +4,9 @@
  *
  *     npm run build && npm run bench -- sweep
  */
-import { type Cost, costOf } from './lib/command.js';
-import { median } from './lib/measure.js';
-import { printTable, type Row } from './lib/table.js';
+import { type Cost, costOf } from './lib/command.ts';
+import { median } from './lib/measure.ts';
+import { printTable, type Row } from './lib/table.ts';
 
 const gallery = 'scenarios/raft/leader-crash.yaml';
 

@@ -6,8 +6,8 @@
  */
 import { readFileSync } from 'node:fs';
 import budget from './budget.json' with { type: 'json' };
-import { type Command, type Comparison, commandCosts, eventCosts, type Pair, printComparisons } from './lib/paired.js';
-import { rerunTimes } from './lib/watch.js';
+import { type Command, type Comparison, commandCosts, eventCosts, type Pair, printComparisons } from './lib/paired.ts';
+import { rerunTimes } from './lib/watch.ts';
 
 const [first, second] = process.argv.slice(2) as [string, string];
 const read = (file: string) => readFileSync(file, 'utf8');

@@ -1,7 +1,7 @@
-import { checkTransactions, TransactionLog, type TransactionModel } from '../src/core/checkers/transactions/index.js';
-import { HistoryReader } from '../src/tools/check/readers/reader.js';
-import { randomOf } from '../test/core/checkers/linearizability/generate.js';
-import { changeRead, type Isolation, Store } from '../test/core/checkers/transactions/generate.js';
+import { checkTransactions, TransactionLog, type TransactionModel } from '../src/core/checkers/transactions/index.ts';
+import { HistoryReader } from '../src/tools/check/readers/reader.ts';
+import { randomOf } from '../test/core/checkers/linearizability/generate.ts';
+import { changeRead, type Isolation, Store } from '../test/core/checkers/transactions/generate.ts';
 
 /**
  * Benchmarks the transaction checker on histories of increasing length, including parsing, on one thread. Prints

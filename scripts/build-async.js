@@ -6,6 +6,7 @@ import { dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { licencesOf } from './build-page.js';
+import { withCompiledImports } from './compiled-imports.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'dist/async');
@@ -85,7 +86,7 @@ async function buildModules() {
     const link = (code, name) =>
       code.replaceAll(`require("${name}")`, `require("${posix.join(back, fileOf(name))}.cjs")`);
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, packages.reduce(link, text));
+    writeFileSync(path, packages.reduce(link, withCompiledImports(text)));
   }
   return packages;
 }

@@ -1,9 +1,10 @@
 // Builds dist/types/: the declarations that the package's exports can reach.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { withCompiledImports } from './compiled-imports.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const published = join(root, 'dist', 'types');
@@ -12,13 +13,19 @@ const compiled = join(root, '.builds', 'types');
 
 /** A comment may show an import as an example. */
 const DOC_COMMENT = /^\s*\/\*\*.*?\*\//gms;
-const RELATIVE_IMPORT = /\b(?:from |import |import\(|declare module )['"](\.[^'"]*)\.js['"]/g;
+const RELATIVE_IMPORT = /\b(?:from |import |import\(|declare module )['"](\.[^'"]*)\.ts['"]/g;
 
 export async function buildTypes() {
   rmSync(compiled, { recursive: true, force: true });
   await compile();
   rmSync(published, { recursive: true, force: true });
-  for (const file of reachableFiles()) cpSync(join(compiled, file), join(published, file));
+  for (const file of reachableFiles()) publish(file);
+}
+
+function publish(file) {
+  const target = join(published, file);
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(target, withCompiledImports(readFileSync(join(compiled, file), 'utf8')));
 }
 
 async function compile() {

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync
 import { dirname, join, relative, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import type { Plugin } from 'vitest/config';
+import { withCompiledImports } from '../scripts/compiled-imports.js';
 
 const root = resolve(import.meta.dirname, '..');
 const source = join(root, 'src');
@@ -22,7 +23,7 @@ export function nativeSource(): Plugin {
     resolveId(specifier, importer) {
       if (importer === undefined || !specifier.startsWith('.')) return null;
       const file = relative(source, resolve(dirname(importer), specifier));
-      return file.startsWith('..') ? null : join(compiled, file);
+      return file.startsWith('..') ? null : join(compiled, file.replace(/\.ts$/, '.js'));
     },
   };
 }
@@ -40,10 +41,10 @@ function compileChangedFiles(): void {
     sourcesContent: false,
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } },
   });
-  for (const { path, contents } of outputFiles) {
+  for (const { path, text } of outputFiles) {
     mkdirSync(dirname(path), { recursive: true });
     // Another test run may be loading the file.
-    writeFileSync(`${path}.${process.pid}`, contents);
+    writeFileSync(`${path}.${process.pid}`, withCompiledImports(text));
     renameSync(`${path}.${process.pid}`, path);
   }
 }

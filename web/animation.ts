@@ -1,18 +1,18 @@
-import type { ServerState } from '../src/core/protocol/examples.js';
-import type { ClusterPicture, MessageLabel } from '../src/core/protocol/picture.js';
-import type { Problem } from '../src/core/scenario/text/problem.js';
-import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';
-import type { Figure } from '../src/report/figures/figures.js';
-import type { ShownPeriod } from '../src/report/measured-periods.js';
-import type { Caption } from '../src/report/narration/caption.js';
-import type { MissedBound } from '../src/report/page/outcome.js';
-import { type Actor, type RecordedPicture, valueAt } from '../src/report/player/tracks.js';
-import type { Steered } from './branch/steered.js';
-import type { Answered } from './simulation/answer.js';
-import type { SweepOutcome } from './simulation/sweep.js';
+import type { ServerState } from '../src/core/protocol/examples.ts';
+import type { ClusterPicture, MessageLabel } from '../src/core/protocol/picture.ts';
+import type { Problem } from '../src/core/scenario/text/problem.ts';
+import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.ts';
+import type { Figure } from '../src/report/figures/figures.ts';
+import type { ShownPeriod } from '../src/report/measured-periods.ts';
+import type { Caption } from '../src/report/narration/caption.ts';
+import type { MissedBound } from '../src/report/page/outcome.ts';
+import { type Actor, type RecordedPicture, valueAt } from '../src/report/player/tracks.ts';
+import type { Steered } from './branch/steered.ts';
+import type { Answered } from './simulation/answer.ts';
+import type { SweepOutcome } from './simulation/sweep.ts';
 
-export { countUpTo } from '../src/core/base/collections/sorted.js';
-export * from '../src/report/player/tracks.js';
+export { countUpTo } from '../src/core/base/collections/sorted.ts';
+export * from '../src/report/player/tracks.ts';
 
 /**
  * The recording of a run that the page displays. The recording is stored in columns, so that 70,000 trace rows transfer

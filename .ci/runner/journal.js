@@ -5,7 +5,7 @@ import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { dirname, join } from 'node:path';
 import { sourceFiles } from './files.js';
 
-/** @typedef {import('../../test/ci/record-results.js').FileResult} FileResult */
+/** @typedef {import('../../test/ci/record-results.ts').FileResult} FileResult */
 
 /** The variables that change what the tests do, or which programs they find. */
 const VARIABLES = /^(PATH|BROWSER_PATH|TZ|LANG|LC_\w+|(TEST|RECORD|SPLITBRAIN|NODE|VITEST|CGO)_\w+|GO[A-Z]+)$/;

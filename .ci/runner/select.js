@@ -137,7 +137,7 @@ function usersOf(file, sources) {
   for (const [path, text] of sources) if (text.includes(name)) users.add(path);
   // The loop also visits the files that it adds.
   for (const used of users) {
-    const imported = `${posix.basename(used, '.ts')}.js'`;
+    const imported = `${posix.basename(used)}'`;
     for (const [path, text] of sources) {
       if (text.includes(imported) && importsOf(path, text).includes(used)) users.add(path);
     }
@@ -150,8 +150,8 @@ function usersOf(file, sources) {
  * @param {string} text
  */
 function importsOf(path, text) {
-  const matches = [...text.matchAll(/'(\.\.?\/[^']+)\.js'/g)];
-  return matches.map(([, stem]) => posix.join(posix.dirname(path), `${stem}.ts`));
+  const matches = [...text.matchAll(/'(\.\.?\/[^']+\.ts)'/g)];
+  return matches.map(([, specifier = '']) => posix.join(posix.dirname(path), specifier));
 }
 
 /**

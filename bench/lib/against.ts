@@ -6,9 +6,9 @@
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { histories } from './histories.js';
-import { type Comparison, commandCosts, eventCosts, printComparisons, type Sweep } from './paired.js';
-import { type Variation, variationText } from './variation.js';
+import { histories } from './histories.ts';
+import { type Comparison, commandCosts, eventCosts, printComparisons, type Sweep } from './paired.ts';
+import { type Variation, variationText } from './variation.ts';
 
 const [other, ...words] = process.argv.slice(2).filter((word) => !word.startsWith('--')) as [string, ...string[]];
 

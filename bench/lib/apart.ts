@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import type { Row } from './table.js';
+import type { Row } from './table.ts';
 
 /**
  * Measures each row in a process of its own, as commands run it: what the engine has learned from one workload makes it

@@ -3,7 +3,7 @@
  * meanwhile, since it slows a process down fiftyfold.
  */
 import { spawnSync } from 'node:child_process';
-import { galleryScenario, seedsOf } from './workloads.js';
+import { galleryScenario, seedsOf } from './workloads.ts';
 
 const work = seedsOf(galleryScenario(process.argv[2]!));
 const count = (state: 'on' | 'off') => spawnSync('callgrind_control', ['-i', state, String(process.pid)]);

@@ -1,5 +1,5 @@
-import { randomStream } from '../../src/core/sim/random/random.js';
-import type { Work } from './measure.js';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import type { Work } from './measure.ts';
 
 const SLICE = 50_000;
 

@@ -1,5 +1,5 @@
-import type * as Library from '../../src/api/index.js';
-import type { NodeId } from '../../src/api/index.js';
+import type * as Library from '../../src/api/index.ts';
+import type { NodeId } from '../../src/api/index.ts';
 
 interface Rumour {
   readonly type: 'Rumour';

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Library from '../../src/api/index.js';
-import { costOf } from './command.js';
-import { gossip } from './gossip.js';
-import { median } from './measure.js';
+import type * as Library from '../../src/api/index.ts';
+import { costOf } from './command.ts';
+import { gossip } from './gossip.ts';
+import { median } from './measure.ts';
 
 /** One figure for the baseline, and one for the subject that is compared with it. */
 export type Pair<Value = number> = readonly [baseline: Value, subject: Value];

@@ -3,8 +3,8 @@
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { costOf } from './command.js';
-import { printTable, type Row } from './table.js';
+import { costOf } from './command.ts';
+import { printTable, type Row } from './table.ts';
 
 const SPLITBRAIN = resolve('bin/splitbrain.js');
 const MOST_GROWTH = 15;

@@ -3,9 +3,9 @@ import { on } from 'node:events';
 import { appendFileSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { costOf } from './command.js';
-import { median } from './measure.js';
-import type { Pair } from './paired.js';
+import { costOf } from './command.ts';
+import { median } from './measure.ts';
+import type { Pair } from './paired.ts';
 
 const RERUNS = 3;
 

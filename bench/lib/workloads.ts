@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { runSeed } from '../../src/core/runner/run.js';
-import type { RunOptions } from '../../src/core/runner/run-options.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import type { NodeId } from '../../src/core/sim/message.js';
-import { Node } from '../../src/core/sim/node.js';
-import { constant, uniform } from '../../src/core/sim/random/distributions.js';
-import { Simulation } from '../../src/core/sim/simulation.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import type { Work } from './measure.js';
-import { type Variation, variationText } from './variation.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import type { RunOptions } from '../../src/core/runner/run-options.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import type { NodeId } from '../../src/core/sim/message.ts';
+import { Node } from '../../src/core/sim/node.ts';
+import { constant, uniform } from '../../src/core/sim/random/distributions.ts';
+import { Simulation } from '../../src/core/sim/simulation.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import type { Work } from './measure.ts';
+import { type Variation, variationText } from './variation.ts';
 
 interface Ping {
   readonly type: 'Ping';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import picomatch from 'picomatch';
-import { type Mutant, mutantsOf } from './mutants.js';
-import { DEFAULT_TARGET, TARGETS } from './targets.js';
-import { TestProcess } from './test-process.js';
-import { type Baseline, type Outcome, tryMutant } from './trial.js';
-import { digest, filesMatching, Workspace } from './workspace.js';
+import { type Mutant, mutantsOf } from './mutants.ts';
+import { DEFAULT_TARGET, TARGETS } from './targets.ts';
+import { TestProcess } from './test-process.ts';
+import { type Baseline, type Outcome, tryMutant } from './trial.ts';
+import { digest, filesMatching, Workspace } from './workspace.ts';
 
 export interface Options {
   /** Files, globs or names of targets. */

@@ -3,8 +3,8 @@ import { on } from 'node:events';
 import { resolve } from 'node:path';
 import { type RunnerTask, TestRunner, vi } from 'vitest';
 import { startTests } from 'vitest/internal/browser';
-import { CHANNEL, cpuSeconds, type Request, type Response, type TestResult } from './messages.js';
-import { MutantSwitch } from './switch.js';
+import { CHANNEL, cpuSeconds, type Request, type Response, type TestResult } from './messages.ts';
+import { MutantSwitch } from './switch.ts';
 
 class RequestRunner extends TestRunner {
   private readonly request: Request;

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
-import type { Request, Response } from './messages.js';
+import type { Request, Response } from './messages.ts';
 
 /** The additional CPU time for the first use of a test file in a process. */
 const IMPORT_SECONDS = 6;

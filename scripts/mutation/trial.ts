@@ -1,8 +1,8 @@
 // Chooses and runs the tests for one mutant.
 import { dirname } from 'node:path';
-import type { Request, Response } from './messages.js';
-import type { Mutant } from './mutants.js';
-import type { TestProcess } from './test-process.js';
+import type { Request, Response } from './messages.ts';
+import type { Mutant } from './mutants.ts';
+import type { TestProcess } from './test-process.ts';
 
 /** The results of a test file without a mutant. */
 export interface Baseline extends Response {

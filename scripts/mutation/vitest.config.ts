@@ -1,7 +1,7 @@
 // Runs in Vitest's main thread, which stays responsive while a mutant keeps the tests' thread in an endless loop.
 import { defineConfig } from 'vitest/config';
-import { nativeSource } from '../../test/native-source.js';
-import { CHANNEL, cpuSeconds, type Request } from './messages.js';
+import { nativeSource } from '../../test/native-source.ts';
+import { CHANNEL, cpuSeconds, type Request } from './messages.ts';
 
 const POLL_MS = 250;
 const RUNNER = 'scripts/mutation/runner.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join, sep } from 'node:path';
 import picomatch from 'picomatch';
-import { type Mutant, withMutants } from './mutants.js';
+import { type Mutant, withMutants } from './mutants.ts';
 
 const COPIED = ['src', 'test', 'scripts'];
 

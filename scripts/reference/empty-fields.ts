@@ -1,7 +1,7 @@
 // In a file with `extends`, an empty field keeps the inherited value. In any other file, most fields need a value.
 
-import type { Shapes } from '../../src/core/scenario/fields/shape.js';
-import type { JsonSchema } from './leaf-schema.js';
+import type { Shapes } from '../../src/core/scenario/fields/shape.ts';
+import type { JsonSchema } from './leaf-schema.ts';
 
 type Properties = Readonly<Record<string, JsonSchema>>;
 

@@ -1,17 +1,17 @@
-import { sentence } from '../../src/core/base/text/display.js';
-import type { LivenessProperty } from '../../src/core/checkers/liveness/property.js';
-import { livenessOf } from '../../src/core/checkers/liveness/registry.js';
-import { worldMarks } from '../../src/core/faults/world-marks.js';
-import { LATENCY } from '../../src/core/metrics/availability/operation-latency.js';
-import { type Metric, metricsIn } from '../../src/core/metrics/metric.js';
-import { PERCENTILE_PATTERN } from '../../src/core/metrics/statistics/statistics.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { DURATION, RATE, SHARE } from '../../src/core/scenario/fields/quantity.js';
-import { findWorkload, type Registry } from '../../src/core/scenario/registry.js';
-import { STATISTIC_PATTERN, STATISTICS } from '../../src/core/scenario/sections/metric-bounds.js';
-import { MARK_SCOPES } from '../../src/core/scenario/sections/never.js';
-import { type JsonSchema, leafSchema, quantitySchema, reference } from './leaf-schema.js';
-import type { SpecialSchemas } from './map-schema.js';
+import { sentence } from '../../src/core/base/text/display.ts';
+import type { LivenessProperty } from '../../src/core/checkers/liveness/property.ts';
+import { livenessOf } from '../../src/core/checkers/liveness/registry.ts';
+import { worldMarks } from '../../src/core/faults/world-marks.ts';
+import { LATENCY } from '../../src/core/metrics/availability/operation-latency.ts';
+import { type Metric, metricsIn } from '../../src/core/metrics/metric.ts';
+import { PERCENTILE_PATTERN } from '../../src/core/metrics/statistics/statistics.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { DURATION, RATE, SHARE } from '../../src/core/scenario/fields/quantity.ts';
+import { findWorkload, type Registry } from '../../src/core/scenario/registry.ts';
+import { STATISTIC_PATTERN, STATISTICS } from '../../src/core/scenario/sections/metric-bounds.ts';
+import { MARK_SCOPES } from '../../src/core/scenario/sections/never.ts';
+import { type JsonSchema, leafSchema, quantitySchema, reference } from './leaf-schema.ts';
+import type { SpecialSchemas } from './map-schema.ts';
 
 /** Returns the schemas for `expect`. Names are restricted to those of the protocol, if one is given. */
 export function expectSchemas(registry: Registry, protocol: ProtocolDefinition | null): SpecialSchemas {

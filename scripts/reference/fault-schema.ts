@@ -1,10 +1,10 @@
-import { sentence } from '../../src/core/base/text/display.js';
-import type { FaultDefinition } from '../../src/core/faults/definition.js';
-import { groupShapes } from '../../src/core/faults/groups.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { DURATION } from '../../src/core/scenario/fields/quantity.js';
-import type { Shapes } from '../../src/core/scenario/fields/shape.js';
-import type { Registry } from '../../src/core/scenario/registry.js';
+import { sentence } from '../../src/core/base/text/display.ts';
+import type { FaultDefinition } from '../../src/core/faults/definition.ts';
+import { groupShapes } from '../../src/core/faults/groups.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { DURATION } from '../../src/core/scenario/fields/quantity.ts';
+import type { Shapes } from '../../src/core/scenario/fields/shape.ts';
+import type { Registry } from '../../src/core/scenario/registry.ts';
 import {
   MATCH_FIELDS,
   NEMESIS_FIELDS,
@@ -12,12 +12,12 @@ import {
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../../src/core/scenario/sections/faults/fault-table.js';
-import { mixes } from '../../src/core/scenario/sections/faults/mixes.js';
-import { SELECTOR_NAMES } from '../../src/core/scenario/sections/faults/target.js';
-import { type JsonSchema, quantitySchema, reference, spreadSchema } from './leaf-schema.js';
-import { mapSchema, type SpecialSchemas } from './map-schema.js';
-import { PROGRAM_VALUES } from './program-schema.js';
+} from '../../src/core/scenario/sections/faults/fault-table.ts';
+import { mixes } from '../../src/core/scenario/sections/faults/mixes.ts';
+import { SELECTOR_NAMES } from '../../src/core/scenario/sections/faults/target.ts';
+import { type JsonSchema, quantitySchema, reference, spreadSchema } from './leaf-schema.ts';
+import { mapSchema, type SpecialSchemas } from './map-schema.ts';
+import { PROGRAM_VALUES } from './program-schema.ts';
 
 const WORSE = 'Degrades all links. For each seed, a value is chosen between zero and each of these limits.';
 const NONE = { const: 'none' };

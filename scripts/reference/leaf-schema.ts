@@ -1,7 +1,7 @@
-import { sentence } from '../../src/core/base/text/display.js';
-import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.js';
-import { type Leaf, quantityOf } from '../../src/core/scenario/fields/leaf.js';
-import { DURATION, QUANTITIES, type Quantity } from '../../src/core/scenario/fields/quantity.js';
+import { sentence } from '../../src/core/base/text/display.ts';
+import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.ts';
+import { type Leaf, quantityOf } from '../../src/core/scenario/fields/leaf.ts';
+import { DURATION, QUANTITIES, type Quantity } from '../../src/core/scenario/fields/quantity.ts';
 
 /** A JSON Schema as plain data. Draft 7 has the widest editor support. */
 export type JsonSchema = { readonly [keyword: string]: unknown };

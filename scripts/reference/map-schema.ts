@@ -1,8 +1,8 @@
-import { sentence } from '../../src/core/base/text/display.js';
-import { aliasesOf } from '../../src/core/options/aliases.js';
-import type { Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.js';
-import { isLeaf } from '../../src/core/scenario/text/section.js';
-import { type JsonSchema, leafSchema } from './leaf-schema.js';
+import { sentence } from '../../src/core/base/text/display.ts';
+import { aliasesOf } from '../../src/core/options/aliases.ts';
+import type { Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.ts';
+import { isLeaf } from '../../src/core/scenario/text/section.ts';
+import { type JsonSchema, leafSchema } from './leaf-schema.ts';
 
 export type SpecialSchemas = Readonly<Partial<Record<SpecialName, JsonSchema>>>;
 

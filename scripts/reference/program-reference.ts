@@ -1,13 +1,13 @@
-import { PRESET_FIELDS } from '../../src/core/scenario/fields/preset.js';
+import { PRESET_FIELDS } from '../../src/core/scenario/fields/preset.ts';
 import {
   ASYNC_FIELDS,
   LOG_PATTERN_FIELDS,
   ROLE_FIELDS,
   SERVER_FIELDS,
   SYSTEM_FIELDS,
-} from '../../src/programs/scenario/fields.js';
-import { EXTERNAL_FIELDS } from './program-schema.js';
-import { fieldTable } from './reference.js';
+} from '../../src/programs/scenario/fields.ts';
+import { EXTERNAL_FIELDS } from './program-schema.ts';
+import { fieldTable } from './reference.ts';
 
 /** Generates the tables of docs/reference/programs.md from the validator's fields, by the name of their marker. */
 export function programBlocks(): Readonly<Record<string, string>> {

@@ -1,5 +1,5 @@
-import type { ProgramValue, Shapes } from '../../src/core/scenario/fields/shape.js';
-import { unstartedPrograms } from '../../src/programs/external/index.js';
+import type { ProgramValue, Shapes } from '../../src/core/scenario/fields/shape.ts';
+import { unstartedPrograms } from '../../src/programs/external/index.ts';
 import {
   ASYNC_FIELDS,
   MAELSTROM_PROGRAM_FIELDS,
@@ -7,9 +7,9 @@ import {
   SERVER_FIELDS,
   SYSTEM_FIELDS,
   WIRE_PROTOCOLS,
-} from '../../src/programs/scenario/fields.js';
-import type { JsonSchema } from './leaf-schema.js';
-import { mapSchema, type SpecialSchemas } from './map-schema.js';
+} from '../../src/programs/scenario/fields.ts';
+import type { JsonSchema } from './leaf-schema.ts';
+import { mapSchema, type SpecialSchemas } from './map-schema.ts';
 
 export const EXTERNAL_FIELDS: Shapes = { ...MAELSTROM_PROGRAM_FIELDS, ...unstartedPrograms().options };
 

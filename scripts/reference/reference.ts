@@ -1,23 +1,23 @@
-import { sentence } from '../../src/core/base/text/display.js';
-import type { FaultDefinition } from '../../src/core/faults/definition.js';
-import { groupShapes } from '../../src/core/faults/groups.js';
-import { worldMarks } from '../../src/core/faults/world-marks.js';
-import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.js';
-import { expectation } from '../../src/core/scenario/fields/leaf.js';
-import type { ProgramValue, Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.js';
-import { SCENARIO_FIELDS } from '../../src/core/scenario/fields/table.js';
-import type { Registry } from '../../src/core/scenario/registry.js';
+import { sentence } from '../../src/core/base/text/display.ts';
+import type { FaultDefinition } from '../../src/core/faults/definition.ts';
+import { groupShapes } from '../../src/core/faults/groups.ts';
+import { worldMarks } from '../../src/core/faults/world-marks.ts';
+import { DISTRIBUTION_MAPS } from '../../src/core/scenario/fields/distribution-map.ts';
+import { expectation } from '../../src/core/scenario/fields/leaf.ts';
+import type { ProgramValue, Shape, Shapes, SpecialName } from '../../src/core/scenario/fields/shape.ts';
+import { SCENARIO_FIELDS } from '../../src/core/scenario/fields/table.ts';
+import type { Registry } from '../../src/core/scenario/registry.ts';
 import {
   NEMESIS_FIELDS,
   NEMESIS_NETWORK_FIELDS,
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../../src/core/scenario/sections/faults/fault-table.js';
-import { worst } from '../../src/core/scenario/sections/faults/mixes.js';
-import { OBSERVATION_KINDS } from '../../src/core/scenario/sections/faults/trigger.js';
-import { isLeaf } from '../../src/core/scenario/text/section.js';
-import { PROGRAM_VALUES } from './program-schema.js';
+} from '../../src/core/scenario/sections/faults/fault-table.ts';
+import { worst } from '../../src/core/scenario/sections/faults/mixes.ts';
+import { OBSERVATION_KINDS } from '../../src/core/scenario/sections/faults/trigger.ts';
+import { isLeaf } from '../../src/core/scenario/text/section.ts';
+import { PROGRAM_VALUES } from './program-schema.ts';
 import {
   EXPECTATION_NOTES,
   NAMED_NEMESIS_NOTES,
@@ -28,7 +28,7 @@ import {
   TRIGGER_NOTES,
   VALUE_NOTES,
   VARIANT_NOTES,
-} from './reference-notes.js';
+} from './reference-notes.ts';
 
 /** Generates the scenario reference page, in Markdown, from the validator's field tables. */
 export function scenarioReference(registry: Registry): string {

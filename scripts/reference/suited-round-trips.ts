@@ -1,5 +1,5 @@
-import { duration } from '../../src/core/base/text/quantities.js';
-import { protocols } from '../../src/protocols/registry.js';
+import { duration } from '../../src/core/base/text/quantities.ts';
+import { protocols } from '../../src/protocols/registry.ts';
 
 /** The table of the round trips that the default times of the built-in protocols suit. */
 export function suitedRoundTrips(): readonly string[] {

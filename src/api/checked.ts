@@ -1,5 +1,5 @@
-import { refuseUnknownOptions } from '../core/options/known-options.js';
-import { describe, isRecord } from '../core/protocol/check-rules.js';
+import { refuseUnknownOptions } from '../core/options/known-options.ts';
+import { describe, isRecord } from '../core/protocol/check-rules.ts';
 
 /** A run-time type check for an argument. */
 export interface Kind {

@@ -1,27 +1,27 @@
 // The public API without the built-in protocols. Those protocols take longer to load than the rest of the API.
 
-export { version } from '../core/base/version.js';
-export type { LivenessMonitor, Window, WindowOutcome } from '../core/checkers/liveness/monitor.js';
-export type { LivenessContext, LivenessProperty, LivenessSubject } from '../core/checkers/liveness/property.js';
-export type { View } from '../core/checkers/liveness/view.js';
+export { version } from '../core/base/version.ts';
+export type { LivenessMonitor, Window, WindowOutcome } from '../core/checkers/liveness/monitor.ts';
+export type { LivenessContext, LivenessProperty, LivenessSubject } from '../core/checkers/liveness/property.ts';
+export type { View } from '../core/checkers/liveness/view.ts';
 export type {
   Moment,
   PropertyContext,
   PropertyDefinition,
   Violation,
   ViolationTopics,
-} from '../core/checkers/property.js';
-export { TransactionLog } from '../core/checkers/transactions/index.js';
-export type { Outages } from '../core/metrics/availability/outages.js';
-export type { Service } from '../core/metrics/availability/service.js';
-export type { MeasuredWindow } from '../core/metrics/availability/window.js';
-export type { MeasuredEpisode } from '../core/metrics/measured-episode.js';
+} from '../core/checkers/property.ts';
+export { TransactionLog } from '../core/checkers/transactions/index.ts';
+export type { Outages } from '../core/metrics/availability/outages.ts';
+export type { Service } from '../core/metrics/availability/service.ts';
+export type { MeasuredWindow } from '../core/metrics/availability/window.ts';
+export type { MeasuredEpisode } from '../core/metrics/measured-episode.ts';
 export type {
   BallotsDefinition,
   ElectionsDefinition,
   Losses,
   TransactionsDefinition,
-} from '../core/metrics/measured-protocol.js';
+} from '../core/metrics/measured-protocol.ts';
 export type {
   MeasuredProtocol,
   MeasuredRun,
@@ -31,10 +31,10 @@ export type {
   MetricsDefinition,
   Sample,
   Samples,
-} from '../core/metrics/metric.js';
-export type { Statistics, Unit } from '../core/metrics/statistics/statistics.js';
-export type { MeasuredPeriod } from '../core/metrics/timeline/periods.js';
-export type { Reply, Request, Result } from '../core/models/client.js';
+} from '../core/metrics/metric.ts';
+export type { Statistics, Unit } from '../core/metrics/statistics/statistics.ts';
+export type { MeasuredPeriod } from '../core/metrics/timeline/periods.ts';
+export type { Reply, Request, Result } from '../core/models/client.ts';
 export type {
   Effect,
   FirstInFirstOut,
@@ -43,11 +43,11 @@ export type {
   Model,
   Operation,
   OperationDefinition,
-} from '../core/models/model.js';
-export { models } from '../core/models/registry.js';
-export type { Field, Fields, ValuesOf } from '../core/options/fields.js';
-export { ProtocolSourceError } from '../core/protocol/check-source.js';
-export { defineProtocol } from '../core/protocol/define.js';
+} from '../core/models/model.ts';
+export { models } from '../core/models/registry.ts';
+export type { Field, Fields, ValuesOf } from '../core/options/fields.ts';
+export { ProtocolSourceError } from '../core/protocol/check-source.ts';
+export { defineProtocol } from '../core/protocol/define.ts';
 export type {
   AsyncPrograms,
   BugDefinition,
@@ -58,20 +58,20 @@ export type {
   ProtocolDefinition,
   ProtocolSource,
   Surroundings,
-} from '../core/protocol/definition.js';
-export type * from '../core/protocol/picture.js';
-export type { PictureDefinition } from '../core/protocol/picture-definition.js';
-export { ReplicatedMachine } from '../core/protocol/replicated-machine.js';
-export { type Numbered, Retransmitter } from '../core/protocol/retransmitter.js';
-export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../core/protocol/state-machine.js';
-export type * from '../core/runner/result.js';
-export { Sweep } from '../core/runner/sweep/sweep.js';
-export type * from '../core/scenario/scenario.js';
-export type { Problem } from '../core/scenario/text/problem.js';
-export type { DiskDamage } from '../core/sim/disk/disk-health.js';
-export type { Cell, Disk, DiskMap, Log } from '../core/sim/disk/disk-types.js';
-export type { UndoneChange } from '../core/sim/disk/file-store.js';
-export type { Liar, Lie } from '../core/sim/lie.js';
+} from '../core/protocol/definition.ts';
+export type * from '../core/protocol/picture.ts';
+export type { PictureDefinition } from '../core/protocol/picture-definition.ts';
+export { ReplicatedMachine } from '../core/protocol/replicated-machine.ts';
+export { type Numbered, Retransmitter } from '../core/protocol/retransmitter.ts';
+export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../core/protocol/state-machine.ts';
+export type * from '../core/runner/result.ts';
+export { Sweep } from '../core/runner/sweep/sweep.ts';
+export type * from '../core/scenario/scenario.ts';
+export type { Problem } from '../core/scenario/text/problem.ts';
+export type { DiskDamage } from '../core/sim/disk/disk-health.ts';
+export type { Cell, Disk, DiskMap, Log } from '../core/sim/disk/disk-types.ts';
+export type { UndoneChange } from '../core/sim/disk/file-store.ts';
+export type { Liar, Lie } from '../core/sim/lie.ts';
 export type {
   CustomFeed,
   DropReason,
@@ -80,24 +80,24 @@ export type {
   Hears,
   LateResponse,
   Listener,
-} from '../core/sim/listening/listener.js';
+} from '../core/sim/listening/listener.ts';
 export type {
   CustomObservation,
   Observation,
   Observations,
   StandardObservation,
-} from '../core/sim/listening/observation.js';
-export type { MembershipChange, Reconfigure } from '../core/sim/membership.js';
-export type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../core/sim/message.js';
-export { type Host, Node, type Process } from '../core/sim/node.js';
-export type { Capacity } from '../core/sim/node-plan.js';
-export type { Distribution } from '../core/sim/random/distribution.js';
-export type { ReplicatedLogs } from '../core/sim/replicated-logs.js';
-export type { Signed } from '../core/sim/signatures.js';
-export { Tally } from '../core/sim/tally.js';
-export type { Status, World } from '../core/sim/world.js';
-export type { History, HistoryEvent } from '../core/workloads/history.js';
-export type { DrawSource, WorkloadDefinition } from '../core/workloads/workload.js';
+} from '../core/sim/listening/observation.ts';
+export type { MembershipChange, Reconfigure } from '../core/sim/membership.ts';
+export type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../core/sim/message.ts';
+export { type Host, Node, type Process } from '../core/sim/node.ts';
+export type { Capacity } from '../core/sim/node-plan.ts';
+export type { Distribution } from '../core/sim/random/distribution.ts';
+export type { ReplicatedLogs } from '../core/sim/replicated-logs.ts';
+export type { Signed } from '../core/sim/signatures.ts';
+export { Tally } from '../core/sim/tally.ts';
+export type { Status, World } from '../core/sim/world.ts';
+export type { History, HistoryEvent } from '../core/workloads/history.ts';
+export type { DrawSource, WorkloadDefinition } from '../core/workloads/workload.ts';
 // This module also adds fields to the public types.
 export {
   type AsyncNode,
@@ -105,9 +105,9 @@ export {
   type AsyncSource,
   type CallOptions,
   defineAsync,
-} from '../programs/index.js';
-export { AccrualDetector, type AccrualOptions } from '../protocols/detection/shared/accrual-detector.js';
-export { Suspicions } from '../protocols/detection/shared/suspicions.js';
-export { type Painter, plainPainter, type ReportOptions } from '../report/index.js';
-export { exactMath } from './exact-math.js';
-export * from './functions.js';
+} from '../programs/index.ts';
+export { AccrualDetector, type AccrualOptions } from '../protocols/detection/shared/accrual-detector.ts';
+export { Suspicions } from '../protocols/detection/shared/suspicions.ts';
+export { type Painter, plainPainter, type ReportOptions } from '../report/index.ts';
+export { exactMath } from './exact-math.ts';
+export * from './functions.ts';

@@ -1,4 +1,4 @@
-import { exponential, naturalLog, normalQuantile } from '../core/sim/random/exact-math.js';
+import { exponential, naturalLog, normalQuantile } from '../core/sim/random/exact-math.ts';
 
 /** Beyond this argument, e to its power is 0 or infinite. */
 const LARGEST_EXPONENT = 746;

@@ -3,11 +3,11 @@
  *
  *     import { defineProtocol, Node } from 'splitbrain';
  */
-import * as registries from '../operations/default-registry.js';
-import { checked, kinds } from './checked.js';
+import * as registries from '../operations/default-registry.ts';
+import { checked, kinds } from './checked.ts';
 
-export { protocols } from '../protocols/registry.js';
-export * from './core.js';
+export { protocols } from '../protocols/registry.ts';
+export * from './core.ts';
 
 /** Returns the registry of all built-in definitions, plus an optional custom protocol. */
 export const defaultRegistry = checked('defaultRegistry', registries.defaultRegistry, { custom: kinds.recordOrNone });

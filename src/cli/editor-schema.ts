@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { forwardSlashes } from '../io/files.js';
-import { packageRoot } from '../io/package-root.js';
+import { forwardSlashes } from '../io/files.ts';
+import { packageRoot } from '../io/package-root.ts';
 
 /**
  * Returns the location of the JSON Schema for editors. If the enclosing project has splitbrain installed, the location

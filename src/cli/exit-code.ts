@@ -1,4 +1,4 @@
-import type { Verdict } from '../core/runner/result.js';
+import type { Verdict } from '../core/runner/result.ts';
 
 /** The exit codes of the process. */
 export const exitCode = {

@@ -1,18 +1,18 @@
-import { sentence } from '../core/base/text/display.js';
-import { groupShapes } from '../core/faults/groups.js';
-import { partition } from '../core/faults/verbs/cuts.js';
-import { RANDOM_FAULT } from '../core/options/synonyms.js';
-import type { ProtocolDefinition } from '../core/protocol/definition.js';
-import { loadScenarios } from '../core/scenario/load.js';
-import { faultRecipes, type Recipe, settingRecipes } from '../core/scenario/recipes.js';
+import { sentence } from '../core/base/text/display.ts';
+import { groupShapes } from '../core/faults/groups.ts';
+import { partition } from '../core/faults/verbs/cuts.ts';
+import { RANDOM_FAULT } from '../core/options/synonyms.ts';
+import type { ProtocolDefinition } from '../core/protocol/definition.ts';
+import { loadScenarios } from '../core/scenario/load.ts';
+import { faultRecipes, type Recipe, settingRecipes } from '../core/scenario/recipes.ts';
 import {
   NEMESIS_FIELDS,
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../core/scenario/sections/faults/fault-table.js';
-import { registryWith } from '../protocols/registry-with.js';
-import type { Entry } from './catalogue.js';
+} from '../core/scenario/sections/faults/fault-table.ts';
+import { registryWith } from '../protocols/registry-with.ts';
+import type { Entry } from './catalogue.ts';
 
 type SyntaxEntry = Omit<Entry, 'kind'> & { readonly kind: string };
 type Table = Readonly<Record<string, { readonly about: string }>>;

@@ -1,5 +1,5 @@
 import { relative, resolve } from 'node:path';
-import { forwardSlashes } from '../io/files.js';
+import { forwardSlashes } from '../io/files.ts';
 
 /** GitHub expects paths relative to the repository root, regardless of the directory in which the command ran. */
 export function inRepository(file: string): string {

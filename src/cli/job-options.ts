@@ -1,9 +1,9 @@
 /** Selects the options of one CI job from those that a workflow gives to all its jobs. `ci/sweep.sh` uses it. */
 import { Command, type Option } from 'commander';
-import { splitWords, unquoted } from '../core/base/text/shell-words.js';
-import { UsageError } from '../core/options/usage-error.js';
-import { createProgram } from './program.js';
-import { type ProjectFlags, projectOf } from './project.js';
+import { splitWords, unquoted } from '../core/base/text/shell-words.ts';
+import { UsageError } from '../core/options/usage-error.ts';
+import { createProgram } from './program.ts';
+import { type ProjectFlags, projectOf } from './project.ts';
 
 export type CiJob = 'run' | 'shard' | 'merge' | 'hunt';
 

@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path';
-import { UsageError } from '../core/options/usage-error.js';
-import { makeDirectory } from '../io/sink.js';
-import { findProjectFile } from '../operations/load/project/names.js';
-import type { Project } from '../operations/load/project/project-file.js';
+import { UsageError } from '../core/options/usage-error.ts';
+import { makeDirectory } from '../io/sink.ts';
+import { findProjectFile } from '../operations/load/project/names.ts';
+import type { Project } from '../operations/load/project/project-file.ts';
 
 export interface ProjectFlags {
   /** The path of the project file, or false for `--no-project`. */
@@ -17,7 +17,7 @@ export function projectFileOf({ project }: ProjectFlags): string | null {
 export async function projectOf(flags: ProjectFlags, isRequired = false): Promise<Project> {
   const file = projectFileOf(flags);
   if (file === null) return {};
-  return (await import('../operations/load/project/project-file.js')).readProject(
+  return (await import('../operations/load/project/project-file.ts')).readProject(
     file,
     isRequired || flags.project === file,
   );

@@ -1,10 +1,10 @@
 // What `explain` knows about the lines of a report: their headings, diagnostics and symbols.
 
-import { allKinds } from '../core/runner/diagnostics/registry.js';
-import type { Row, Scope, Severity } from '../core/verdicts/table.js';
-import { symbols } from '../report/symbols.js';
-import type { Entry, Named } from './catalogue.js';
-import { reportLines } from './report-lines.js';
+import { allKinds } from '../core/runner/diagnostics/registry.ts';
+import type { Row, Scope, Severity } from '../core/verdicts/table.ts';
+import { symbols } from '../report/symbols.ts';
+import type { Entry, Named } from './catalogue.ts';
+import { reportLines } from './report-lines.ts';
 
 const RESULTS: Readonly<Record<Severity, string>> = {
   fail: 'a failure (exit code 1)',

@@ -1,4 +1,4 @@
-import { type ExitCode, exitCode } from './exit-code.js';
+import { type ExitCode, exitCode } from './exit-code.ts';
 
 /** The signals that ask a process to end, with the exit code that a shell reports for each. */
 const CODES = {

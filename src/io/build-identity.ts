@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from './package-root.js';
+import { packageRoot } from './package-root.ts';
 
 /** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */
 export function buildIdentity(): string | null {

@@ -5,8 +5,8 @@ import type * as Walk from 'acorn-walk';
 import type * as Esbuild from 'esbuild';
 import type * as Scopes from 'eslint-scope';
 import type * as Tsconfig from 'get-tsconfig';
-import { UsageError } from '../core/options/usage-error.js';
-import { packageRoot } from './package-root.js';
+import { UsageError } from '../core/options/usage-error.ts';
+import { packageRoot } from './package-root.ts';
 
 // The build tools are loaded from node_modules only when a program is bundled. These packages are large, and esbuild
 // starts its own executable.

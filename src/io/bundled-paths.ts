@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalize } from 'node:path/posix';
-import { packageRoot } from './package-root.js';
+import { packageRoot } from './package-root.ts';
 
 // Bundled scenarios are identified by their documented path, such as `scenarios/raft/leader-crash.yaml`, regardless of
 // the working directory. Reports and reproduction commands therefore do not depend on where splitbrain is installed.

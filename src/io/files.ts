@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { normalize } from 'node:path/posix';
-import { invocation } from '../core/base/text/commands.js';
-import { nearest } from '../core/base/text/nearest.js';
-import { NothingSelected, UsageError } from '../core/options/usage-error.js';
-import { bundledFile, bundledNames, bundledPaths } from './bundled-paths.js';
-import { fixedPrefix, isPattern, patternToRegExp } from './glob.js';
-import { packageRoot } from './package-root.js';
+import { invocation } from '../core/base/text/commands.ts';
+import { nearest } from '../core/base/text/nearest.ts';
+import { NothingSelected, UsageError } from '../core/options/usage-error.ts';
+import { bundledFile, bundledNames, bundledPaths } from './bundled-paths.ts';
+import { fixedPrefix, isPattern, patternToRegExp } from './glob.ts';
+import { packageRoot } from './package-root.ts';
 
 const scenarioFile = /\.ya?ml$/i;
 const reportFile = /\.json$/i;

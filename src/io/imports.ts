@@ -2,7 +2,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'es-module-lexer';
-import { isInstalled } from './files.js';
+import { isInstalled } from './files.ts';
 
 const { cache } = module.createRequire(resolve('any.js'));
 

@@ -1,5 +1,5 @@
 import { realpathSync, statSync } from 'node:fs';
-import { streamNamed } from './stream-names.js';
+import { streamNamed } from './stream-names.ts';
 
 /**
  * An output of the command is also one of its inputs. This is not a `UsageError`, because loaders report those as

@@ -1,7 +1,7 @@
 import module from 'node:module';
 import { basename, delimiter, join, resolve } from 'node:path';
-import { invocation, PROGRAM, quoted } from '../core/base/text/commands.js';
-import { packageRoot } from './package-root.js';
+import { invocation, PROGRAM, quoted } from '../core/base/text/commands.ts';
+import { packageRoot } from './package-root.ts';
 
 /** How each package manager starts the copy of splitbrain that a project has installed. */
 const PROJECT_COMMANDS: Readonly<Record<string, string>> = {

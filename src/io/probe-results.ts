@@ -1,6 +1,6 @@
 // Keeps the results of probes on disk. A result is used only if the code and every real file that it looked at are as they were.
-import { buildIdentity } from './build-identity.js';
-import { readCached, writeCached } from './cache.js';
+import { buildIdentity } from './build-identity.ts';
+import { readCached, writeCached } from './cache.ts';
 
 /** The code of the nodes, and the real files that they look at. */
 export interface ProbeInputs {

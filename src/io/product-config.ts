@@ -1,7 +1,7 @@
 import { parseEnv } from 'node:util';
 import { Pair, parseLines } from 'dot-properties';
 import { isScalar, isSeq, parseDocument } from 'yaml';
-import { UsageError } from '../core/options/usage-error.js';
+import { UsageError } from '../core/options/usage-error.ts';
 
 type Value = string | number | boolean | null;
 type Reader = (token: string) => Value;

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { UsageError } from '../core/options/usage-error.js';
-import { noSuchFile } from './files.js';
-import { declareInputs } from './input-guard.js';
+import { UsageError } from '../core/options/usage-error.ts';
+import { noSuchFile } from './files.ts';
+import { declareInputs } from './input-guard.ts';
 
 /** The byte order marks, as they look in ISO 8859-1. */
 const UTF_8_MARK = '\xef\xbb\xbf';

@@ -13,8 +13,8 @@ import {
   statSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { streamNamed } from './stream-names.js';
-import { OutputError, writeAll } from './write-all.js';
+import { streamNamed } from './stream-names.ts';
+import { OutputError, writeAll } from './write-all.ts';
 
 /** A destination for a report. Every method throws an `OutputError` if it fails. */
 export interface Sink {

@@ -1,7 +1,7 @@
 // Recognises a start script that is given as a configuration file. Only a shell could tell which settings it passes on.
 
-import { UsageError } from '../core/options/usage-error.js';
-import { keyOfVariable, parseConfig, withoutComments } from './product-config.js';
+import { UsageError } from '../core/options/usage-error.ts';
+import { keyOfVariable, parseConfig, withoutComments } from './product-config.ts';
 
 /** What the user of a configuration file does with its keys. */
 interface KeyUse {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { TextDecoder } from 'node:util';
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import { invocation } from '../core/base/text/commands.js';
-import { UsageError } from '../core/options/usage-error.js';
-import { noSuchFile } from './files.js';
-import { declareInputs } from './input-guard.js';
+import { invocation } from '../core/base/text/commands.ts';
+import { UsageError } from '../core/options/usage-error.ts';
+import { noSuchFile } from './files.ts';
+import { declareInputs } from './input-guard.ts';
 
 /** The input is not valid in its encoding. */
 export class EncodingProblem extends Error {

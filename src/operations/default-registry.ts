@@ -1,8 +1,8 @@
-import type { ProtocolDefinition } from '../core/protocol/definition.js';
-import type { Programs, Registry } from '../core/scenario/registry.js';
-import { unstartedPrograms, withPlugins } from '../programs/index.js';
-import { protocols } from '../protocols/registry.js';
-import { registryWith } from '../protocols/registry-with.js';
+import type { ProtocolDefinition } from '../core/protocol/definition.ts';
+import type { Programs, Registry } from '../core/scenario/registry.ts';
+import { unstartedPrograms, withPlugins } from '../programs/index.ts';
+import { protocols } from '../protocols/registry.ts';
+import { registryWith } from '../protocols/registry-with.ts';
 
 const unstarted: Programs = { protocol: unstartedPrograms(), problemWith: () => null };
 

@@ -1,11 +1,11 @@
 // Says why a seed cannot be shrunk, and what to run instead.
 
-import { invocation } from '../core/base/text/commands.js';
-import { UsageError } from '../core/options/usage-error.js';
-import type { ExpectationResult, RunResult, ScenarioResult } from '../core/runner/result.js';
-import { resultOfSeed } from '../core/runner/sweep/sweep.js';
-import type { Scenario } from '../core/scenario/scenario.js';
-import { reproduceLines } from '../report/missed-period.js';
+import { invocation } from '../core/base/text/commands.ts';
+import { UsageError } from '../core/options/usage-error.ts';
+import type { ExpectationResult, RunResult, ScenarioResult } from '../core/runner/result.ts';
+import { resultOfSeed } from '../core/runner/sweep/sweep.ts';
+import type { Scenario } from '../core/scenario/scenario.ts';
+import { reproduceLines } from '../report/missed-period.ts';
 
 const RULE = 'Only violations of properties are shrunk';
 

@@ -1,8 +1,8 @@
-import { withoutSecrets } from '../core/base/text/secrets.js';
-import type { ScenarioResult } from '../core/runner/result.js';
-import { labelOf } from '../report/label.js';
-import { diagnosticText } from '../report/terminal/verdict.js';
-import type { OnWarning } from './options.js';
+import { withoutSecrets } from '../core/base/text/secrets.ts';
+import type { ScenarioResult } from '../core/runner/result.ts';
+import { labelOf } from '../report/label.ts';
+import { diagnosticText } from '../report/terminal/verdict.ts';
+import type { OnWarning } from './options.ts';
 
 /** Passes on the warnings that the runs have caused. The loader has already passed on those about the file. */
 export function passOnWarnings(results: readonly ScenarioResult[], onWarning: OnWarning | undefined): void {

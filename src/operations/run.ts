@@ -1,17 +1,17 @@
-import { withoutSecrets } from '../core/base/text/secrets.js';
-import { version } from '../core/base/version.js';
-import type { RunResult, ScenarioResult, Verdict } from '../core/runner/result.js';
-import { comparedVerdict, hasCounterexample } from '../core/verdicts/verdicts.js';
-import { nothingIn } from '../io/files.js';
-import type { FailureDetail } from '../report/failure.js';
-import { plainPainter } from '../report/painter.js';
-import { usual } from '../report/reporters/default-text.js';
-import { skippedDocument } from '../report/reporters/json-report.js';
-import type { ScenarioInput } from './load/select.js';
-import { passOnWarnings } from './result-warnings.js';
-import { type PreparedSweep, type SweepOptions, withSweep } from './sweep.js';
-import { discardingStore } from './sweeps/run-spool.js';
-import type { Stop, StopReason } from './workers/pool/stop.js';
+import { withoutSecrets } from '../core/base/text/secrets.ts';
+import { version } from '../core/base/version.ts';
+import type { RunResult, ScenarioResult, Verdict } from '../core/runner/result.ts';
+import { comparedVerdict, hasCounterexample } from '../core/verdicts/verdicts.ts';
+import { nothingIn } from '../io/files.ts';
+import type { FailureDetail } from '../report/failure.ts';
+import { plainPainter } from '../report/painter.ts';
+import { usual } from '../report/reporters/default-text.ts';
+import { skippedDocument } from '../report/reporters/json-report.ts';
+import type { ScenarioInput } from './load/select.ts';
+import { passOnWarnings } from './result-warnings.ts';
+import { type PreparedSweep, type SweepOptions, withSweep } from './sweep.ts';
+import { discardingStore } from './sweeps/run-spool.ts';
+import type { Stop, StopReason } from './workers/pool/stop.ts';
 
 /** Options of `run`. */
 export interface RunOptions extends SweepOptions {
@@ -94,7 +94,7 @@ export async function reportOf(
   const { selection, strict, pool, stop, onWarning, painter = plainPainter } = plan;
   passOnWarnings(results, onWarning);
   const { skipped = [], emptyPaths: unmatched } = selection;
-  const { explainFailures } = await import('./sweeps/explain-failures.js');
+  const { explainFailures } = await import('./sweeps/explain-failures.ts');
   const failed = results.filter(hasCounterexample);
   const failures = await explainFailures(failed, { ...selection, strict, jobs: pool.size, stop, pool, onWarning });
   const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;

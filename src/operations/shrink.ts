@@ -1,22 +1,22 @@
 import { dirname, relative, resolve } from 'node:path';
-import { capabilitiesOf } from '../core/plugin/capabilities-of.js';
-import { customProtocolPath } from '../core/scenario/load.js';
-import type { Document } from '../core/scenario/text/document.js';
-import { forwardSlashes } from '../io/files.js';
-import { asyncProgramsOf } from '../programs/index.js';
-import { shrunkComment, shrunkLines } from '../report/counterexample/shrunk.js';
-import type { Shrunk, StopName } from '../report/results/shrinking.js';
-import { chooseRun, type OneRun, type SeedChoice } from './load/failing-seed.js';
-import type { ScenarioInput } from './load/select.js';
-import { nothingToShrink } from './nothing-to-shrink.js';
-import { budgetMsOf, type TimeBudget } from './options.js';
-import { writeRegression } from './store/formats/regression-file.js';
-import { atLeastOne } from './workers/jobs/seeds/seeds.js';
-import { shrunkDocument } from './workers/jobs/shrink/shrink-job.js';
-import type { Subject } from './workers/jobs/subject.js';
-import { basicJobs } from './workers/pool/jobs.js';
-import { type WorkerPool, withPool } from './workers/pool/pool.js';
-import { Stop, type StopReason } from './workers/pool/stop.js';
+import { capabilitiesOf } from '../core/plugin/capabilities-of.ts';
+import { customProtocolPath } from '../core/scenario/load.ts';
+import type { Document } from '../core/scenario/text/document.ts';
+import { forwardSlashes } from '../io/files.ts';
+import { asyncProgramsOf } from '../programs/index.ts';
+import { shrunkComment, shrunkLines } from '../report/counterexample/shrunk.ts';
+import type { Shrunk, StopName } from '../report/results/shrinking.ts';
+import { chooseRun, type OneRun, type SeedChoice } from './load/failing-seed.ts';
+import type { ScenarioInput } from './load/select.ts';
+import { nothingToShrink } from './nothing-to-shrink.ts';
+import { budgetMsOf, type TimeBudget } from './options.ts';
+import { writeRegression } from './store/formats/regression-file.ts';
+import { atLeastOne } from './workers/jobs/seeds/seeds.ts';
+import { shrunkDocument } from './workers/jobs/shrink/shrink-job.ts';
+import type { Subject } from './workers/jobs/subject.ts';
+import { basicJobs } from './workers/pool/jobs.ts';
+import { type WorkerPool, withPool } from './workers/pool/pool.ts';
+import { Stop, type StopReason } from './workers/pool/stop.ts';
 
 /** Options of `shrink`. */
 export interface ShrinkOptions extends SeedChoice {

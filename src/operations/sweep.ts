@@ -1,10 +1,10 @@
 import { getHeapStatistics } from 'node:v8';
-import type { Diagnostic, RunResult, ScenarioResult } from '../core/runner/result.js';
-import { withThreshold } from '../core/runner/threshold/search-facts.js';
-import type { Scenario } from '../core/scenario/scenario.js';
-import { countSeeds } from '../core/scenario/sections/seeds.js';
-import { parseChanges } from './load/changes.js';
-import { type Filter, type FilterOptions, filterOf } from './load/filter.js';
+import type { Diagnostic, RunResult, ScenarioResult } from '../core/runner/result.ts';
+import { withThreshold } from '../core/runner/threshold/search-facts.ts';
+import type { Scenario } from '../core/scenario/scenario.ts';
+import { countSeeds } from '../core/scenario/sections/seeds.ts';
+import { parseChanges } from './load/changes.ts';
+import { type Filter, type FilterOptions, filterOf } from './load/filter.ts';
 import {
   forSweep,
   type ScenarioInput,
@@ -12,19 +12,19 @@ import {
   type SelectOptions,
   selectScenarios,
   withSubjects,
-} from './load/select.js';
-import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
-import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from './sweeps/find-threshold.js';
-import { forecastMemory } from './sweeps/memory-forecast.js';
-import { secondLookAt } from './sweeps/other-release.js';
-import { type RunPlan, runScenarios, type SweepOutcome } from './sweeps/run-scenarios.js';
-import { discardingStore } from './sweeps/run-spool.js';
-import { shardOf } from './sweeps/shard.js';
-import { withNote } from './sweeps/with-note.js';
-import { atLeastOne, ownSeedsOf, type Shard, selectSeeds } from './workers/jobs/seeds/seeds.js';
-import type { Changes } from './workers/jobs/subject.js';
-import { WorkerPool } from './workers/pool/pool.js';
-import { Stop, type StopReason } from './workers/pool/stop.js';
+} from './load/select.ts';
+import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.ts';
+import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from './sweeps/find-threshold.ts';
+import { forecastMemory } from './sweeps/memory-forecast.ts';
+import { secondLookAt } from './sweeps/other-release.ts';
+import { type RunPlan, runScenarios, type SweepOutcome } from './sweeps/run-scenarios.ts';
+import { discardingStore } from './sweeps/run-spool.ts';
+import { shardOf } from './sweeps/shard.ts';
+import { withNote } from './sweeps/with-note.ts';
+import { atLeastOne, ownSeedsOf, type Shard, selectSeeds } from './workers/jobs/seeds/seeds.ts';
+import type { Changes } from './workers/jobs/subject.ts';
+import { WorkerPool } from './workers/pool/pool.ts';
+import { Stop, type StopReason } from './workers/pool/stop.ts';
 
 /** Searches run first. They may use this fraction of a time budget, so that the other scenarios also get to run. */
 const SEARCH_FRACTION = 0.75;

@@ -1,19 +1,19 @@
-import { visibleLines } from '../core/base/text/display.js';
-import type { FaultEntry, Target } from '../core/faults/fault.js';
-import { UsageError } from '../core/options/usage-error.js';
-import { countSeeds } from '../core/scenario/sections/seeds.js';
-import { formatProblem } from '../core/scenario/text/frame.js';
-import { worstVerdict } from '../core/verdicts/verdicts.js';
-import { findFiles, nothingIn } from '../io/files.js';
-import { codeLabelOf, labelOf } from '../report/label.js';
-import type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.js';
-import { parseChanges } from './load/changes.js';
-import { fixFile } from './load/fix-file.js';
-import { loadSource, readSources } from './load/load.js';
-import { pathOrSource, type ScenarioInput } from './load/select.js';
-import type { CommonOptions } from './options.js';
-import { withMigratedRegression } from './store/formats/stored-scenario.js';
-import type { ScenarioSource } from './workers/jobs/subject.js';
+import { visibleLines } from '../core/base/text/display.ts';
+import type { FaultEntry, Target } from '../core/faults/fault.ts';
+import { UsageError } from '../core/options/usage-error.ts';
+import { countSeeds } from '../core/scenario/sections/seeds.ts';
+import { formatProblem } from '../core/scenario/text/frame.ts';
+import { worstVerdict } from '../core/verdicts/verdicts.ts';
+import { findFiles, nothingIn } from '../io/files.ts';
+import { codeLabelOf, labelOf } from '../report/label.ts';
+import type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.ts';
+import { parseChanges } from './load/changes.ts';
+import { fixFile } from './load/fix-file.ts';
+import { loadSource, readSources } from './load/load.ts';
+import { pathOrSource, type ScenarioInput } from './load/select.ts';
+import type { CommonOptions } from './options.ts';
+import { withMigratedRegression } from './store/formats/stored-scenario.ts';
+import type { ScenarioSource } from './workers/jobs/subject.ts';
 
 /** Options of `validate`. */
 export interface ValidateOptions extends Omit<CommonOptions, 'signal' | 'pool'> {

@@ -6,12 +6,12 @@
  */
 
 // This module adds fields to the types of `scenario/`.
-import './scenario/support.js';
+import './scenario/support.ts';
 
 // The public API for async programs, and for tests that run in a simulation.
 
-export { type AsyncSource, defineAsync } from './async/define.js';
-export type { AsyncNode, AsyncResult, CallOptions } from './async/guest/api.js';
+export { type AsyncSource, defineAsync } from './async/define.ts';
+export type { AsyncNode, AsyncResult, CallOptions } from './async/guest/api.ts';
 export {
   DEFAULT_WITHIN_MS,
   type HostProgram,
@@ -19,40 +19,40 @@ export {
   type SimulationBody,
   type SimulationSetup,
   TEST_ROLE,
-} from './async/guest/modules/testing/api.js';
-export type { PostgresOptions } from './async/postgres-options.js';
+} from './async/guest/modules/testing/api.ts';
+export type { PostgresOptions } from './async/postgres-options.ts';
 
 // The programs that a scenario names. These functions read its text before it is validated.
 
-export { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } from './scenario/named-programs.js';
-export { programWords } from './scenario/program-words.js';
+export { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } from './scenario/named-programs.ts';
+export { programWords } from './scenario/program-words.ts';
 
 // What a registry needs to load such a scenario.
 
-export { unstartedPrograms } from './external/index.js';
-export { withOwnPlugin, withPlugins } from './plugins/index.js';
+export { unstartedPrograms } from './external/index.ts';
+export { withOwnPlugin, withPlugins } from './plugins/index.ts';
 
 // The fields, settings and properties that such a scenario can use.
 
-export { topologies } from './external/topologies.js';
-export { PROGRAM_FIELDS, ROLE_FIELDS } from './scenario/fields.js';
-export { assertions } from './servers/events/assertions.js';
-export { PROCESS_OPTION, type ProcessOptions } from './shared/process-options.js';
-export { type SystemDefinition, settingsOf } from './systems/definition.js';
+export { topologies } from './external/topologies.ts';
+export { PROGRAM_FIELDS, ROLE_FIELDS } from './scenario/fields.ts';
+export { assertions } from './servers/events/assertions.ts';
+export { PROCESS_OPTION, type ProcessOptions } from './shared/process-options.ts';
+export { type SystemDefinition, settingsOf } from './systems/definition.ts';
 
 // The marks and observations that programs report during a run.
 
-export { READY } from './servers/options.js';
-export { isReported, SNAPSHOT } from './shared/observations/kinds.js';
+export { READY } from './servers/options.ts';
+export { isReported, SNAPSHOT } from './shared/observations/kinds.ts';
 
 // The simulated files of a node, which the search for crash points and `replay --export` inspect.
 
-export { textOf } from './os/data.js';
-export { type ByteRange, tearingPointOf } from './os/fs/file-crash.js';
-export { Fingerprints, type ScratchFiles } from './os/fs/fingerprint.js';
-export { type FileImage, type Image, PAGE_BYTES } from './os/fs/image.js';
-export type { RegularFile } from './os/fs/inodes.js';
-export type { Storage, Sync } from './os/fs/storage.js';
+export { textOf } from './os/data.ts';
+export { type ByteRange, tearingPointOf } from './os/fs/file-crash.ts';
+export { Fingerprints, type ScratchFiles } from './os/fs/fingerprint.ts';
+export { type FileImage, type Image, PAGE_BYTES } from './os/fs/image.ts';
+export type { RegularFile } from './os/fs/inodes.ts';
+export type { Storage, Sync } from './os/fs/storage.ts';
 
 // The binaries and the machine on which a run depends. An artifact records them, and a replay compares them.
 
@@ -63,4 +63,4 @@ export {
   changedMachine,
   type NativeRecord,
   nativeRecordOf,
-} from './shared/binaries.js';
+} from './shared/binaries.ts';

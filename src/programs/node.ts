@@ -7,27 +7,27 @@
 
 // What this machine can run, and the files of a program.
 
-export { problemWithExternalPrograms, problemWithNativePrograms } from './shared/node/platforms.js';
-export { goSourcesOf } from './wasm/node/go-sources.js';
-export { runsAsWebAssembly } from './wasm/node/recognise.js';
+export { problemWithExternalPrograms, problemWithNativePrograms } from './shared/node/platforms.ts';
+export { goSourcesOf } from './wasm/node/go-sources.ts';
+export { runsAsWebAssembly } from './wasm/node/recognise.ts';
 
 // The folders that describe real products, such as etcd.
 
-export { bundledFolder, bundledSystems, readSystemFolder, SYSTEM_FILE } from './systems/node/folders.js';
+export { bundledFolder, bundledSystems, readSystemFolder, SYSTEM_FILE } from './systems/node/folders.ts';
 
 // The form in which an artifact stores the paths of native programs.
 
-export { restoredRecord, reusableSearchPath, storedRecord } from './native/node/recorded-path.js';
+export { restoredRecord, reusableSearchPath, storedRecord } from './native/node/recorded-path.ts';
 
 // The bundles of async programs, whose coverage a worker can measure.
 
-export type { Bundle } from './async/node/bundle.js';
-export { bundleCoverage } from './async/node/bundle-coverage.js';
-export { PROGRAM_SCRIPT } from './async/port.js';
+export type { Bundle } from './async/node/bundle.ts';
+export { bundleCoverage } from './async/node/bundle-coverage.ts';
+export { PROGRAM_SCRIPT } from './async/port.ts';
 
 // A built-in protocol as a program that speaks Maelstrom's protocol.
 
-export { StdioNode } from './external/node/stdio-node.js';
+export { StdioNode } from './external/node/stdio-node.ts';
 
 // The hosts, which are loaded on demand.
 
@@ -41,5 +41,5 @@ export {
   programsOf,
   resetResponseTimeout,
   systemCallReference,
-} from './plugins/node/on-demand.js';
-export type { Servers } from './servers/node/servers.js';
+} from './plugins/node/on-demand.ts';
+export type { Servers } from './servers/node/servers.ts';

@@ -1,7 +1,7 @@
-import type { ProtocolDefinition } from '../core/protocol/definition.js';
-import type { ChosenPicture } from '../core/protocol/picture-definition.js';
-import { SuspicionPainter } from './detection/shared/picture.js';
-import { protocols } from './registry.js';
+import type { ProtocolDefinition } from '../core/protocol/definition.ts';
+import type { ChosenPicture } from '../core/protocol/picture-definition.ts';
+import { SuspicionPainter } from './detection/shared/picture.ts';
+import { protocols } from './registry.ts';
 
 /** Returns the picture that a protocol declares, or the default one of its family. */
 export function pictureOf({ picture, isDetector, node }: ProtocolDefinition): ChosenPicture {

@@ -1,12 +1,12 @@
-import { genericProperties } from '../core/checkers/registry.js';
-import { faults } from '../core/faults/registry.js';
-import { metricsIn } from '../core/metrics/metric.js';
-import { commonMetrics } from '../core/metrics/registry.js';
-import type { ProtocolDefinition } from '../core/protocol/definition.js';
-import type { CustomFile, Programs, Registry } from '../core/scenario/registry.js';
-import { workloads } from '../core/workloads/registry.js';
-import { outageCauses } from './outage-causes.js';
-import { presets } from './presets/index.js';
+import { genericProperties } from '../core/checkers/registry.ts';
+import { faults } from '../core/faults/registry.ts';
+import { metricsIn } from '../core/metrics/metric.ts';
+import { commonMetrics } from '../core/metrics/registry.ts';
+import type { ProtocolDefinition } from '../core/protocol/definition.ts';
+import type { CustomFile, Programs, Registry } from '../core/scenario/registry.ts';
+import { workloads } from '../core/workloads/registry.ts';
+import { outageCauses } from './outage-causes.ts';
+import { presets } from './presets/index.ts';
 
 /**
  * Returns a registry of the given protocols and all built-in workloads, faults, metrics and presets.

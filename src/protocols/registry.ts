@@ -1,23 +1,23 @@
-import type { ProtocolDefinition } from '../core/protocol/definition.js';
-import { byzantineGenerals } from './byzantine/byzantine-generals/index.js';
-import { pbft } from './byzantine/pbft/index.js';
-import { threePhaseCommit } from './commit/three-phase-commit/index.js';
-import { twoPhaseCommit } from './commit/two-phase-commit/index.js';
-import { multiPaxos } from './consensus/multi-paxos/index.js';
-import { paxos } from './consensus/paxos/index.js';
-import { raft } from './consensus/raft/index.js';
-import { zab } from './consensus/zab/index.js';
-import { diagnosis } from './detection/diagnosis/index.js';
-import { heartbeat } from './detection/heartbeat/index.js';
-import { phiAccrual } from './detection/phi-accrual/index.js';
-import { swim } from './detection/swim/index.js';
-import { chainReplication } from './replication/chain-replication/index.js';
-import { hashRing } from './replication/hash-ring/index.js';
-import { multiPrimary } from './replication/multi-primary/index.js';
-import { primaryBackup } from './replication/primary-backup/index.js';
-import { quorumReplication } from './replication/quorum-replication/index.js';
-import { checkpointing } from './resilience/checkpointing/index.js';
-import { loadBalancer } from './resilience/load-balancer/index.js';
+import type { ProtocolDefinition } from '../core/protocol/definition.ts';
+import { byzantineGenerals } from './byzantine/byzantine-generals/index.ts';
+import { pbft } from './byzantine/pbft/index.ts';
+import { threePhaseCommit } from './commit/three-phase-commit/index.ts';
+import { twoPhaseCommit } from './commit/two-phase-commit/index.ts';
+import { multiPaxos } from './consensus/multi-paxos/index.ts';
+import { paxos } from './consensus/paxos/index.ts';
+import { raft } from './consensus/raft/index.ts';
+import { zab } from './consensus/zab/index.ts';
+import { diagnosis } from './detection/diagnosis/index.ts';
+import { heartbeat } from './detection/heartbeat/index.ts';
+import { phiAccrual } from './detection/phi-accrual/index.ts';
+import { swim } from './detection/swim/index.ts';
+import { chainReplication } from './replication/chain-replication/index.ts';
+import { hashRing } from './replication/hash-ring/index.ts';
+import { multiPrimary } from './replication/multi-primary/index.ts';
+import { primaryBackup } from './replication/primary-backup/index.ts';
+import { quorumReplication } from './replication/quorum-replication/index.ts';
+import { checkpointing } from './resilience/checkpointing/index.ts';
+import { loadBalancer } from './resilience/load-balancer/index.ts';
 
 /** The protocols that come with splitbrain, in the order of `splitbrain list protocols`. */
 export const protocols: readonly ProtocolDefinition[] = [

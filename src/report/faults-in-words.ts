@@ -1,11 +1,11 @@
-import { type Bound, instant, span } from '../core/base/text/quantities.js';
-import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../core/faults/describe-fault.js';
-import { faultNamed } from '../core/faults/traits.js';
-import { lengthOf } from '../core/metrics/timeline/periods.js';
-import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../core/runner/result.js';
-import type { Scenario } from '../core/scenario/scenario.js';
-import type { Decisive, WeakestCrash } from './results/shrinking.js';
-import { printable, wrap } from './terminal/text.js';
+import { type Bound, instant, span } from '../core/base/text/quantities.ts';
+import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../core/faults/describe-fault.ts';
+import { faultNamed } from '../core/faults/traits.ts';
+import { lengthOf } from '../core/metrics/timeline/periods.ts';
+import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../core/runner/result.ts';
+import type { Scenario } from '../core/scenario/scenario.ts';
+import type { Decisive, WeakestCrash } from './results/shrinking.ts';
+import { printable, wrap } from './terminal/text.ts';
 
 /** Like `describeFault`, but safe to print on a terminal. */
 export function faultInWords(entry: DescribedEntry): string {

@@ -1,8 +1,8 @@
 // A report shows a check as held only if it could have failed. Its verdict, and so the exit code, do not depend on that.
 
-import { displayLabel } from '../core/base/text/names.js';
-import { plural } from '../core/base/text/quantities.js';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.js';
+import { displayLabel } from '../core/base/text/names.ts';
+import { plural } from '../core/base/text/quantities.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
 
 const MOST_NAMED = 2;
 

@@ -1,9 +1,9 @@
-import { printable } from '../core/base/text/display.js';
-import { isAssertion } from '../core/base/text/names.js';
-import { capabilitiesOf } from '../core/plugin/capabilities-of.js';
-import type { Plugin } from '../core/runner/plugin.js';
-import type { ExpectationResult } from '../core/runner/result.js';
-import type { Scenario } from '../core/scenario/scenario.js';
+import { printable } from '../core/base/text/display.ts';
+import { isAssertion } from '../core/base/text/names.ts';
+import { capabilitiesOf } from '../core/plugin/capabilities-of.ts';
+import type { Plugin } from '../core/runner/plugin.ts';
+import type { ExpectationResult } from '../core/runner/result.ts';
+import type { Scenario } from '../core/scenario/scenario.ts';
 
 /** Returns a scenario's display name including its variant, such as `raft-sizes[slow,nodes=3]`. */
 export function labelOf({ name, variant }: Pick<Scenario, 'name' | 'variant'>): string {

@@ -1,23 +1,23 @@
 // The one definition of the figures that sum up a scenario. Every reporter selects, names and formats them here.
 
-import { printable } from '../core/base/text/display.js';
-import { perInWords } from '../core/base/text/quantities.js';
-import { THROUGHPUT_NAME } from '../core/metrics/availability/availability.js';
-import { GOODPUT } from '../core/metrics/availability/goodput-recovery.js';
-import { LATENCY } from '../core/metrics/availability/operation-latency.js';
-import { CLIENT_OUTAGE, RECOVERY_TIME } from '../core/metrics/availability/outage-metrics.js';
-import { DETECTION_TIME } from '../core/metrics/leadership/detection.js';
-import { type Metric, metricNamed, rankingOf } from '../core/metrics/metric.js';
-import { DECISION_TIME, QUORUM_TO_DECISION } from '../core/metrics/protocol/ballots.js';
-import { MESSAGES_PER_OPERATION } from '../core/metrics/protocol/cost.js';
-import { MISTAKES } from '../core/metrics/protocol/detectors.js';
-import { MESSAGE_RATE } from '../core/metrics/protocol/message-rate.js';
-import { isOnlyShown } from '../core/metrics/statistics/bounds.js';
-import { percentileOf, percentOf } from '../core/metrics/statistics/statistics.js';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.js';
-import type { MetricExpectation } from '../core/scenario/scenario.js';
-import { metricFigure, statisticFigure } from './metric-figures.js';
-import { LEAST_SAMPLES } from './terminal/percentiles.js';
+import { printable } from '../core/base/text/display.ts';
+import { perInWords } from '../core/base/text/quantities.ts';
+import { THROUGHPUT_NAME } from '../core/metrics/availability/availability.ts';
+import { GOODPUT } from '../core/metrics/availability/goodput-recovery.ts';
+import { LATENCY } from '../core/metrics/availability/operation-latency.ts';
+import { CLIENT_OUTAGE, RECOVERY_TIME } from '../core/metrics/availability/outage-metrics.ts';
+import { DETECTION_TIME } from '../core/metrics/leadership/detection.ts';
+import { type Metric, metricNamed, rankingOf } from '../core/metrics/metric.ts';
+import { DECISION_TIME, QUORUM_TO_DECISION } from '../core/metrics/protocol/ballots.ts';
+import { MESSAGES_PER_OPERATION } from '../core/metrics/protocol/cost.ts';
+import { MISTAKES } from '../core/metrics/protocol/detectors.ts';
+import { MESSAGE_RATE } from '../core/metrics/protocol/message-rate.ts';
+import { isOnlyShown } from '../core/metrics/statistics/bounds.ts';
+import { percentileOf, percentOf } from '../core/metrics/statistics/statistics.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
+import type { MetricExpectation } from '../core/scenario/scenario.ts';
+import { metricFigure, statisticFigure } from './metric-figures.ts';
+import { LEAST_SAMPLES } from './terminal/percentiles.ts';
 
 /** One statistic of a metric. */
 export interface Figure {

@@ -1,16 +1,16 @@
 // Selects and words the periods that the metrics of a run have measured.
 
-import { printable } from '../core/base/text/display.js';
-import { instant, lowerLimit, span } from '../core/base/text/quantities.js';
-import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../core/metrics/availability/outage-metrics.js';
-import { START_UP_TIME } from '../core/metrics/availability/start-up.js';
-import { measuredLengthOf, type Sample } from '../core/metrics/metric.js';
-import { metricsOf } from '../core/metrics/registry.js';
-import { boundsOn } from '../core/metrics/statistics/bounds.js';
-import type { MeasuredPeriod } from '../core/metrics/timeline/periods.js';
-import type { RunResult } from '../core/runner/result.js';
-import type { Scenario } from '../core/scenario/scenario.js';
-import { isWorkedExample } from './traces/trace-setting.js';
+import { printable } from '../core/base/text/display.ts';
+import { instant, lowerLimit, span } from '../core/base/text/quantities.ts';
+import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../core/metrics/availability/outage-metrics.ts';
+import { START_UP_TIME } from '../core/metrics/availability/start-up.ts';
+import { measuredLengthOf, type Sample } from '../core/metrics/metric.ts';
+import { metricsOf } from '../core/metrics/registry.ts';
+import { boundsOn } from '../core/metrics/statistics/bounds.ts';
+import type { MeasuredPeriod } from '../core/metrics/timeline/periods.ts';
+import type { RunResult } from '../core/runner/result.ts';
+import type { Scenario } from '../core/scenario/scenario.ts';
+import { isWorkedExample } from './traces/trace-setting.ts';
 
 /** A measured period in the form in which timelines and pictures show it. */
 export interface ShownPeriod extends MeasuredPeriod {

@@ -6,10 +6,10 @@ import {
   joined,
   lowerLimitParts,
   missing,
-} from '../core/base/text/quantities.js';
-import { boundsOn } from '../core/metrics/statistics/bounds.js';
-import type { StatisticName, Statistics } from '../core/metrics/statistics/statistics.js';
-import type { ScenarioResult } from '../core/runner/result.js';
+} from '../core/base/text/quantities.ts';
+import { boundsOn } from '../core/metrics/statistics/bounds.ts';
+import type { StatisticName, Statistics } from '../core/metrics/statistics/statistics.ts';
+import type { ScenarioResult } from '../core/runner/result.ts';
 
 type Measured = Pick<ScenarioResult, 'scenario' | 'metrics'>;
 

@@ -1,11 +1,11 @@
 // Points from a failed bound to the period that exceeds it most.
 
-import { asSeconds } from '../core/base/text/written-durations.js';
-import type { MeasuredPeriod } from '../core/metrics/timeline/periods.js';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.js';
-import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.js';
-import { reproduceCommand } from './reproduce.js';
-import { hang, wrap } from './terminal/text.js';
+import { asSeconds } from '../core/base/text/written-durations.ts';
+import type { MeasuredPeriod } from '../core/metrics/timeline/periods.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
+import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.ts';
+import { reproduceCommand } from './reproduce.ts';
+import { hang, wrap } from './terminal/text.ts';
 
 const PERIOD_LABEL = 'Period:    ';
 

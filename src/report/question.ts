@@ -1,4 +1,4 @@
-import type { Scenario } from '../core/scenario/scenario.js';
+import type { Scenario } from '../core/scenario/scenario.ts';
 
 /** A given state is a question if it cannot occur, or if the scenario does and expects nothing after it. */
 export function asksQuestion({ given, steps, faults, nemesis, clients, expect }: Scenario): boolean {

@@ -1,6 +1,6 @@
-import { asInvoked, replayCommand, replayFileCommand } from '../core/base/text/commands.js';
-import { INLINE_FILE } from '../core/base/text/names.js';
-import type { ScenarioResult } from '../core/runner/result.js';
+import { asInvoked, replayCommand, replayFileCommand } from '../core/base/text/commands.ts';
+import { INLINE_FILE } from '../core/base/text/names.ts';
+import type { ScenarioResult } from '../core/runner/result.ts';
 
 /**
  * Returns the shell command that reproduces a seed. This is normally `replay`, but a nondeterministic seed needs a
@@ -31,4 +31,4 @@ export function reproduceCommand(
 /** The flags of `replay` that show only the events around a violation. */
 export const AROUND_VIOLATION: readonly string[] = ['--around', 'violation'];
 
-export { quoted, type ReplayTarget, replayCommand, replayFileCommand } from '../core/base/text/commands.js';
+export { quoted, type ReplayTarget, replayCommand, replayFileCommand } from '../core/base/text/commands.ts';

@@ -1,8 +1,8 @@
-import type { Scenario } from '../core/scenario/scenario.js';
-import { labelOf } from './label.js';
-import type { Painter } from './painter.js';
-import type { ReportSuite } from './reporters/command-report.js';
-import { hang, printable, wrap } from './terminal/text.js';
+import type { Scenario } from '../core/scenario/scenario.ts';
+import { labelOf } from './label.ts';
+import type { Painter } from './painter.ts';
+import type { ReportSuite } from './reporters/command-report.ts';
+import { hang, printable, wrap } from './terminal/text.ts';
 
 /** Returns `skipped`, followed by the reason if there is one. */
 export function skipText({ skip }: Scenario): string {

@@ -1,9 +1,9 @@
-import { visible } from '../core/base/text/display.js';
-import type { Verdict } from '../core/runner/result.js';
-import type { Problem } from '../core/scenario/text/problem.js';
-import type { Painter } from './painter.js';
-import type { CommandReport, ReportCase } from './reporters/command-report.js';
-import { plural, printable } from './terminal/text.js';
+import { visible } from '../core/base/text/display.ts';
+import type { Verdict } from '../core/runner/result.ts';
+import type { Problem } from '../core/scenario/text/problem.ts';
+import type { Painter } from './painter.ts';
+import type { CommandReport, ReportCase } from './reporters/command-report.ts';
+import { plural, printable } from './terminal/text.ts';
 
 /** An error or warning in a scenario file. */
 export interface ValidationProblem extends Pick<Problem, 'message'> {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import * as library from '../../src/api/index.js';
+import * as library from '../../src/api/index.ts';
 
 const model = library.modelNamed('register')!;
 const history = [

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { root, temporaryDirectory } from '../cli/binary.js';
+import { root, temporaryDirectory } from '../cli/binary.ts';
 
 /** `splitbrain/node` as built. Node itself has to load it, because Vitest's loader would intercept protocol files. */
-export const library: typeof import('../../src/api/node/index.js') = createRequire(import.meta.url)(
+export const library: typeof import('../../src/api/node/index.ts') = createRequire(import.meta.url)(
   join(root, 'dist', 'node.js'),
 );
 

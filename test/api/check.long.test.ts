@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkHistory, merge, run, validate, WorkerPool } from '../../src/api/node/index.js';
-import { check } from '../../src/api/testing/check.js';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { writeLock } from './locks.js';
+import { checkHistory, merge, run, validate, WorkerPool } from '../../src/api/node/index.ts';
+import { check } from '../../src/api/testing/check.ts';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { writeLock } from './locks.ts';
 
 const pool = new WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { exactMath } from '../../src/api/exact-math.js';
-import { firstInexactUse } from '../../src/operations/load/inexact-math.js';
+import { exactMath } from '../../src/api/exact-math.ts';
+import { firstInexactUse } from '../../src/operations/load/inexact-math.ts';
 
 it.each(['log', 'exp', 'sin', 'cos', 'pow'] as const)('%s agrees with Math', async (name) => {
   const numbers = await fc.sample(fc.integer({ min: -50_000, max: 50_000 }), { seed: 1, numRuns: 200 });

@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { RunResult } from '../../src/core/runner/result.js';
-import { inheritedFlags } from '../../src/operations/workers/pool/process.js';
-import { bytesOf } from '../../src/tools/explore/node/index.js';
-import { passing } from '../cli/binary.js';
-import { library, written } from './built.js';
+import type { RunResult } from '../../src/core/runner/result.ts';
+import { inheritedFlags } from '../../src/operations/workers/pool/process.ts';
+import { bytesOf } from '../../src/tools/explore/node/index.ts';
+import { passing } from '../cli/binary.ts';
+import { library, written } from './built.ts';
 
 const { explore, InvalidScenarioError, reloadProtocols, replay, run, shrink, WorkerPool } = library;
 

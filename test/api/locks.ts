@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reloadProtocols } from '../../src/api/node/index.js';
-import { root } from '../cli/binary.js';
+import { reloadProtocols } from '../../src/api/node/index.ts';
+import { root } from '../cli/binary.ts';
 
 /** Statements that run before n1 handles a request for its lock. */
 export const behaviours = {

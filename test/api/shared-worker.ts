@@ -1,7 +1,7 @@
 import { afterAll } from 'vitest';
-import type { HuntOptions, RunOptions, WorkerPool } from '../../src/api/node/index.js';
-import type { RunResult } from '../../src/core/runner/result.js';
-import { library } from './built.js';
+import type { HuntOptions, RunOptions, WorkerPool } from '../../src/api/node/index.ts';
+import type { RunResult } from '../../src/core/runner/result.ts';
+import { library } from './built.ts';
 
 /** One worker for the enclosing file or suite, so that V8 optimises the simulator only once. */
 export function sharedWorker(): WorkerPool {

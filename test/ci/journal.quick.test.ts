@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { costLines } from '../../.ci/runner/costs.js';
 import { digestOfRun, Journal } from '../../.ci/runner/journal.js';
-import { directoryWith, root, temporaryDirectory } from '../cli/binary.js';
-import type { FileResult } from './record-results.js';
-import { repositoryWith, write } from './repository.js';
+import { directoryWith, root, temporaryDirectory } from '../cli/binary.ts';
+import type { FileResult } from './record-results.ts';
+import { repositoryWith, write } from './repository.ts';
 
 const HOUR_MS = 3_600_000;
 

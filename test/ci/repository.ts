@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { directoryWith } from '../cli/binary.js';
+import { directoryWith } from '../cli/binary.ts';
 
 function git(directory: string, ...args: string[]): void {
   const settings = ['user.name=Test', 'user.email=test@example.com', 'commit.gpgSign=false'];

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sourceFiles, testSources } from '../../.ci/runner/files.js';
 import { planOf } from '../../.ci/runner/plan.js';
 import { DISTANT_EFFECTS, REGISTRIES, selectTests, TESTED_IN } from '../../.ci/runner/select.js';
-import { root } from '../cli/binary.js';
-import { commitAll, repositoryWith, write } from './repository.js';
+import { root } from '../cli/binary.ts';
+import { commitAll, repositoryWith, write } from './repository.ts';
 
 const RELEASED = 'test/released/stored.long.test.ts';
 const FILES = {
@@ -11,13 +11,13 @@ const FILES = {
   'test/core/checkers/progress.test.ts': '',
   'test/core/checkers/oracle.long.test.ts': '',
   'test/core/checkers/history.edn': '',
-  'test/checkers-of-others/other.long.test.ts': '',
-  'test/core/runner/helper.ts': "import '../../../src/core/checkers/liveness/progress.js';",
-  'test/core/runner/outer.ts': "import './helper.js';",
-  'test/core/runner/sweep.long.test.ts': "import './outer.js';",
+  'test/core/checkers-of-others/other.long.test.ts': '',
+  'test/core/runner/helper.ts': "import '../../../src/core/checkers/liveness/progress.ts';",
+  'test/core/runner/outer.ts': "import './helper.ts';",
+  'test/core/runner/sweep.long.test.ts': "import './outer.ts';",
   'test/web/helper.ts': '',
-  'test/web/player.programs.test.ts': "import './helper.js'; copy('examples/lock');",
-  'test/slurm.root.test.ts': "import './runner/helper.js';",
+  'test/web/player.programs.test.ts': "import './helper.ts'; copy('examples/lock');",
+  'test/slurm.root.test.ts': "import './core/runner/helper.ts';",
   [RELEASED]: '',
 };
 const sources = new Map(Object.entries(FILES).filter(([file]) => /^test\/.*\.ts$/.test(file)));
@@ -47,23 +47,26 @@ describe('the selection of tests', () => {
     expect(selected(file)).toEqual(expected);
   });
 
-  it.each(['sim/network/link', 'faults/injector', 'workloads/client'])('has the laws if src/%s.ts changes', (stem) => {
-    const tests = reallySelected(`src/${stem}.ts`);
-    expect(tests).toEqual(
-      expect.arrayContaining(['test/laws/grid.long.test.ts', 'test/laws/experiments.long.test.ts']),
-    );
-  });
+  it.each(['core/sim/network/link', 'core/faults/injector', 'core/workloads/client'])(
+    'has the laws if src/%s.ts changes',
+    (stem) => {
+      const tests = reallySelected(`src/${stem}.ts`);
+      expect(tests).toEqual(
+        expect.arrayContaining(['test/laws/grid.long.test.ts', 'test/laws/experiments.long.test.ts']),
+      );
+    },
+  );
 
   it.each([
-    ['runner/liveness/judge', 'laws/verdicts.long'],
-    ['checkers/liveness/eventual-strong-accuracy', 'laws/verdicts.long'],
-    ['verdicts/table', 'laws/verdicts.long'],
+    ['core/runner/liveness/judge', 'laws/verdicts.long'],
+    ['core/checkers/liveness/eventual-strong-accuracy', 'laws/verdicts.long'],
+    ['core/verdicts/table', 'laws/verdicts.long'],
     ['programs/os/fs/file-system', 'laws/durability.programs'],
     ['programs/os/fs/power-failure', 'laws/syncs.long'],
     ['protocols/consensus/paxos/bugs', 'cli/readme.long'],
     ['protocols/consensus/raft/bugs/elections', 'relations/single-request.long'],
-    ['metrics/protocol/detectors', 'relations/metric-laws.long'],
-    ['metrics/protocol/detectors', 'journeys/journeys.long'],
+    ['core/metrics/protocol/detectors', 'relations/metric-laws.long'],
+    ['core/metrics/protocol/detectors', 'journeys/journeys.long'],
   ])('follows a change to src/%s.ts to %s, which an unrelated change leaves out', (source, test) => {
     expect(reallySelected(`src/${source}.ts`)).toContain(`test/${test}.test.ts`);
     expect(reallySelected('src/tools/labs/node/create-lab.ts')).not.toContain(`test/${test}.test.ts`);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { directoryWith, splitbrain } from './binary.js';
+import { directoryWith, splitbrain } from './binary.ts';
 
 function partition(rest: string) {
   const text = `scenario: a

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { directoryWith, splitbrain } from './binary.js';
+import { directoryWith, splitbrain } from './binary.ts';
 
 const PHANTOM_READ = ['invoke', 'ok']
   .map((type) => JSON.stringify({ process: 0, type, f: 'read', value: 7 }))

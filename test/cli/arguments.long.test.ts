@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type CommandOutcome, exitCodeOf } from '../../src/cli/exit-code.js';
-import { parseReporters } from '../../src/cli/output/reporters.js';
-import { UsageError } from '../../src/core/options/usage-error.js';
-import { countSeeds } from '../../src/core/scenario/sections/seeds.js';
-import { parseOverride } from '../../src/operations/load/parse-override.js';
-import { eachSeed, parseShard, selectSeeds } from '../../src/operations/workers/jobs/seeds/seeds.js';
+import { type CommandOutcome, exitCodeOf } from '../../src/cli/exit-code.ts';
+import { parseReporters } from '../../src/cli/output/reporters.ts';
+import { UsageError } from '../../src/core/options/usage-error.ts';
+import { countSeeds } from '../../src/core/scenario/sections/seeds.ts';
+import { parseOverride } from '../../src/operations/load/parse-override.ts';
+import { eachSeed, parseShard, selectSeeds } from '../../src/operations/workers/jobs/seeds/seeds.ts';
 
 const own = [{ first: 1, last: 200 }];
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 /** The planted bug loses votes in a crash, and five servers repeatedly vote and restart. */
 const forgetful = `scenario: forgetful

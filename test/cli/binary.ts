@@ -15,8 +15,8 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, onTestFinished } from 'vitest';
-import { sized } from '../size.js';
-import { type Answer, WarmProcess } from './warm-process.js';
+import { sized } from '../size.ts';
+import { type Answer, WarmProcess } from './warm-process.ts';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 export const binary = join(root, 'bin', 'splitbrain.js');

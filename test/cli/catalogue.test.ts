@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.js';
-import { protocols } from '../../src/protocols/registry.js';
+import { catalogue } from '../../src/cli/catalogue.ts';
+import { protocols } from '../../src/protocols/registry.ts';
 
 const entries = catalogue();
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 /** T2 saw half of what T1 wrote. */
 const skewed = [

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 /** The two EDN events of an operation. */
 function op(process: number, f: string, asked: string, returned = asked, type = 'ok', more = ''): string {

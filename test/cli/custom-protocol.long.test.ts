@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 /** Nodes pass a token around a ring. With `copies`, two nodes hold it at once. */
 const ring = `import { defineProtocol, Node } from 'splitbrain';

@@ -3,10 +3,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ReplayOptions } from '../../src/api/node/index.js';
-import { library } from '../api/built.js';
-import { sampled, sized } from '../size.js';
-import { root, splitbrain } from './binary.js';
+import type { ReplayOptions } from '../../src/api/node/index.ts';
+import { library } from '../api/built.ts';
+import { sampled, sized } from '../size.ts';
+import { root, splitbrain } from './binary.ts';
 
 const LONG_MS = 1_200_000;
 

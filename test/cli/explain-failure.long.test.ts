@@ -1,13 +1,13 @@
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { explainJob } from '../../src/operations/workers/jobs/explain/explain-failure.js';
-import { failureOf } from '../../src/operations/workers/jobs/explain/failure.js';
-import { subjectOf } from '../../src/operations/workers/jobs/subject.js';
-import { written } from '../api/built.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
-import { splitbrain } from './binary.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { explainJob } from '../../src/operations/workers/jobs/explain/explain-failure.ts';
+import { failureOf } from '../../src/operations/workers/jobs/explain/failure.ts';
+import { subjectOf } from '../../src/operations/workers/jobs/subject.ts';
+import { written } from '../api/built.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
+import { splitbrain } from './binary.ts';
 
 test('no fault is decisive if the run fails in another way without it', () => {
   const file = written({

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { page, writeFiles } from '../docs/excerpts.js';
-import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
+import { page, writeFiles } from '../docs/excerpts.ts';
+import { binary, root, splitbrain, temporaryDirectory } from './binary.ts';
 
 let directory: string;
 const run = (...args: readonly string[]) => splitbrain(args, { directory });

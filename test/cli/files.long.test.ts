@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { checkWritable } from '../../src/cli/output/outputs.js';
-import { NothingSelected, UsageError } from '../../src/core/options/usage-error.js';
-import { findFiles, forwardSlashes } from '../../src/io/files.js';
-import { fixedPrefix, patternToRegExp } from '../../src/io/glob.js';
+import { checkWritable } from '../../src/cli/output/outputs.ts';
+import { NothingSelected, UsageError } from '../../src/core/options/usage-error.ts';
+import { findFiles, forwardSlashes } from '../../src/io/files.ts';
+import { fixedPrefix, patternToRegExp } from '../../src/io/glob.ts';
 
 let root = '';
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { binary, passing, splitbrain, temporaryDirectory } from './binary.js';
+import { binary, passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** Creates a private mount that disappears when the command ends. Only some Linux systems allow this. */
 const mount = (command: string) => ['-rm', 'sh', '-c', `mount -t tmpfs -o size=16k tmpfs small && ${command}`];

@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { catalogue, kinds } from '../../src/cli/catalogue.js';
-import { explainCommand } from '../../src/cli/commands/explain.js';
-import { listCommand } from '../../src/cli/commands/list.js';
-import { glossaryTerms } from '../../src/cli/glossary.js';
-import { print } from '../../src/cli/output/terminal.js';
-import type { UsageError } from '../../src/core/options/usage-error.js';
-import { allKinds } from '../../src/core/runner/diagnostics/registry.js';
-import { swept } from '../report/swept.js';
+import { catalogue, kinds } from '../../src/cli/catalogue.ts';
+import { explainCommand } from '../../src/cli/commands/explain.ts';
+import { listCommand } from '../../src/cli/commands/list.ts';
+import { glossaryTerms } from '../../src/cli/glossary.ts';
+import { print } from '../../src/cli/output/terminal.ts';
+import type { UsageError } from '../../src/core/options/usage-error.ts';
+import { allKinds } from '../../src/core/runner/diagnostics/registry.ts';
+import { swept } from '../report/swept.ts';
 
-vi.mock('../../src/cli/output/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
+vi.mock('../../src/cli/output/terminal.ts', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
 afterEach(() => vi.mocked(print).mockClear());
 
 async function explain(name: string, protocol?: string): Promise<string> {

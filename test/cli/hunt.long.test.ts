@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { duration } from '../../src/core/base/text/quantities.js';
-import { writeLock } from '../api/locks.js';
-import { binary, splitbrain, temporaryDirectory } from './binary.js';
+import { duration } from '../../src/core/base/text/quantities.ts';
+import { writeLock } from '../api/locks.ts';
+import { binary, splitbrain, temporaryDirectory } from './binary.ts';
 
 describe('splitbrain hunt', () => {
   it('prints the virtual time, the successful operations and the faults if it finds nothing', () => {

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { history, oneByOne } from '../core/checkers/conditions/text.js';
-import { directoryWith, root, splitbrain } from './binary.js';
+import { history, oneByOne } from '../core/checkers/conditions/text.ts';
+import { directoryWith, root, splitbrain } from './binary.ts';
 
 const RAFT = 'scenario: a\nprotocol: raft\nnodes: 3\n';
 const BRIEF = `${RAFT}run: { for: 1s, settle: 2s, seeds: 1 }\n`;

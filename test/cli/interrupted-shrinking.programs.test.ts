@@ -5,10 +5,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { describe, expect, it, vi } from 'vitest';
-import { type Files, project } from '../programs/async/simulate.js';
-import { isSupported, shell } from '../programs/native/scenarios.js';
-import { sized } from '../size.js';
-import { binary } from './binary.js';
+import { type Files, project } from '../programs/async/simulate.ts';
+import { isSupported, shell } from '../programs/native/scenarios.ts';
+import { sized } from '../size.ts';
+import { binary } from './binary.ts';
 
 interface Host {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { optionsOfJob, splitOptions } from '../../src/cli/job-options.js';
-import { createProgram } from '../../src/cli/program.js';
+import { optionsOfJob, splitOptions } from '../../src/cli/job-options.ts';
+import { createProgram } from '../../src/cli/program.ts';
 
 const commandNamed = (name: string) => createProgram(() => {}).commands.find((each) => each.name() === name)!;
 

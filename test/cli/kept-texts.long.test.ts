@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { hashOfDocument } from '../../src/operations/store/formats/identity.js';
-import { sampled } from '../size.js';
-import { coldSplitbrain, directoryWith } from './binary.js';
+import { hashOfDocument } from '../../src/operations/store/formats/identity.ts';
+import { sampled } from '../size.ts';
+import { coldSplitbrain, directoryWith } from './binary.ts';
 
 const scenarioWith = (protocol: string) => `scenario: app\nprotocol: ${protocol}\nrun: { for: 1s, seeds: 1 }`;
 

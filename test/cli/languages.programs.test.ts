@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { languages } from '../../src/cli/languages.js';
-import { usePythonWithoutWrapper, useUnoptimisedRust } from '../programs/toolchains.js';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { languages } from '../../src/cli/languages.ts';
+import { usePythonWithoutWrapper, useUnoptimisedRust } from '../programs/toolchains.ts';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 usePythonWithoutWrapper();
 useUnoptimisedRust();

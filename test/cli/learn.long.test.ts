@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
+import { binary, root, splitbrain, temporaryDirectory } from './binary.ts';
 
 describe('splitbrain learn', () => {
   it('lists the lessons and suggests names', () => {

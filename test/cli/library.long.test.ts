@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root } from './binary.js';
+import { root } from './binary.ts';
 
 /** Returns a built file and its static imports. */
 function loadedBy(file: string, known = new Set<string>()): ReadonlySet<string> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { forecastMemory } from '../../src/operations/sweeps/memory-forecast.js';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { forecastMemory } from '../../src/operations/sweeps/memory-forecast.ts';
 
 function told(duration: string): readonly string[] {
   const text = `scenario: long\nprotocol: raft\nclients: { count: 10, rate: 50/s }\nrun: { for: ${duration}, settle: 0 }`;

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import schema from '../../schema/report.json' with { type: 'json' };
-import { violations } from '../report/schema-check.js';
-import { passing, splitbrain, temporaryDirectory } from './binary.js';
+import { violations } from '../report/schema-check.ts';
+import { passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** Has sweep-level expectations: bounds that some seeds miss, and a mark that only some seeds reach. */
 const judged = `${passing.replace('seeds: 1..3', 'seeds: 1..11')}expect:

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { explainMissedBound, whatWasMissed } from '../../src/operations/workers/jobs/explain/missed-bound.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { explainMissedBound, whatWasMissed } from '../../src/operations/workers/jobs/explain/missed-bound.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 /** Returns the explanation of a bound that one seed missed. */
 function told(bound: string) {

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from './binary.js';
+import { root, splitbrain, temporaryDirectory } from './binary.ts';
 
 describe('splitbrain new', () => {
   it('says how to run the file that it wrote', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { binary } from './binary.js';
+import { binary } from './binary.ts';
 
 it.each([
   ['8.17.0', false],

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { directoryWith, splitbrain } from './binary.js';
-import { calmScenario, store } from './gate/store.js';
+import { directoryWith, splitbrain } from './binary.ts';
+import { calmScenario, store } from './gate/store.ts';
 
 /** @param disguise code that makes Node look like another platform */
 function run(command: string, files: Readonly<Record<string, string>>, disguise = '') {

@@ -3,7 +3,7 @@ import { cpSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, root } from './binary.js';
+import { directoryWith, root } from './binary.ts';
 
 const { readSources } = createRequire(import.meta.url)('../../bin/built-sources.js');
 

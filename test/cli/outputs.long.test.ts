@@ -3,8 +3,8 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { createProgram } from '../../src/cli/program.js';
-import { binary, directoryWith, neutralEnvironment, root, splitbrain } from './binary.js';
+import { createProgram } from '../../src/cli/program.ts';
+import { binary, directoryWith, neutralEnvironment, root, splitbrain } from './binary.ts';
 
 const scenario = JSON.stringify({ scenario: 'small', protocol: 'paxos', nodes: 3, run: { for: '1s', seeds: '1..2' } });
 const history = 'client,op,value,start,end\na,write,1,1,2\nb,read,1,3,4\n';

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { parseReporters } from '../../src/cli/output/reporters.js';
+import { parseReporters } from '../../src/cli/output/reporters.ts';
 
 it('an HTML report goes to a file or a pipe, but to a terminal only if the user names standard output', () => {
   const { isTTY } = process.stdout;

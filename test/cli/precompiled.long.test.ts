@@ -3,7 +3,7 @@ import { appendFileSync, cpSync, readdirSync, readFileSync, symlinkSync, writeFi
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { coldSplitbrain, passing, root, temporaryDirectory } from './binary.js';
+import { coldSplitbrain, passing, root, temporaryDirectory } from './binary.ts';
 
 const WITHOUT = { NODE_DISABLE_COMPILE_CACHE: '1' };
 /** V8 rejects the bytecode under different flags. */

@@ -3,12 +3,12 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openProgramGroup } from '../../src/programs/external/node/launcher.js';
-import { ProgramProcess } from '../../src/programs/external/node/program-process.js';
-import { Watchdog } from '../../src/programs/external/node/watchdog.js';
-import { usePythonWithoutWrapper } from '../programs/toolchains.js';
-import { sized } from '../size.js';
-import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
+import { openProgramGroup } from '../../src/programs/external/node/launcher.ts';
+import { ProgramProcess } from '../../src/programs/external/node/program-process.ts';
+import { Watchdog } from '../../src/programs/external/node/watchdog.ts';
+import { usePythonWithoutWrapper } from '../programs/toolchains.ts';
+import { sized } from '../size.ts';
+import { binary, root, splitbrain, temporaryDirectory } from './binary.ts';
 
 const hasPipes = process.platform !== 'win32';
 const has = (program: string) => hasPipes && spawnSync(program, ['--version']).status === 0;

@@ -3,11 +3,11 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readProject } from '../../src/operations/load/project/project-file.js';
-import { csvCell } from '../../src/report/reporters/csv.js';
-import { library } from '../api/built.js';
-import { sized } from '../size.js';
-import { binary, directoryWith, splitbrain } from './binary.js';
+import { readProject } from '../../src/operations/load/project/project-file.ts';
+import { csvCell } from '../../src/report/reporters/csv.ts';
+import { library } from '../api/built.ts';
+import { sized } from '../size.ts';
+import { binary, directoryWith, splitbrain } from './binary.ts';
 
 const small = 'protocol: raft\nnodes: 3\nrun: { for: 300ms, settle: 2s, seeds: 2 }\n';
 const scenarios = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { protocolsNamedIn } from '../../src/operations/load/protocols.js';
-import { protocols } from '../../src/protocols/registry.js';
+import { protocolsNamedIn } from '../../src/operations/load/protocols.ts';
+import { protocols } from '../../src/protocols/registry.ts';
 
 it.each(protocols.map((protocol) => [protocol.name, protocol] as const))(
   'loads %s by its name',

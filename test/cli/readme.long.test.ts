@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { version } from '../../src/core/base/version.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { sized } from '../size.js';
-import { root, splitbrain, temporaryDirectory } from './binary.js';
+import { version } from '../../src/core/base/version.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { sized } from '../size.ts';
+import { root, splitbrain, temporaryDirectory } from './binary.ts';
 
 const text = readFileSync(join(root, 'README.md'), 'utf8');
 const block = (language: string) => new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(text)![1]!;

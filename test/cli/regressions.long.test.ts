@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { writeLock } from '../api/locks.js';
-import { binary, splitbrain, temporaryDirectory } from './binary.js';
+import { writeLock } from '../api/locks.ts';
+import { binary, splitbrain, temporaryDirectory } from './binary.ts';
 
 it('keeps a new failure once, reports its fix, and reports a regression everywhere', () => {
   const directory = temporaryDirectory();

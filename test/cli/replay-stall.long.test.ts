@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 const SCENARIO = `scenario: stuck
 protocol: raft

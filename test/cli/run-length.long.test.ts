@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from './binary.js';
+import { root, splitbrain, temporaryDirectory } from './binary.ts';
 
 function runWith(onStart: string) {
   const directory = temporaryDirectory();

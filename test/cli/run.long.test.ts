@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { binary, passing, splitbrain, temporaryDirectory } from './binary.js';
+import { binary, passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** Creates a directory with the given files. */
 function directoryWith(files: Readonly<Record<string, string>>): string {

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { huntSeeds } from '../../src/tools/hunt/generate/shards.js';
-import { library } from '../api/built.js';
-import { passing, root, splitbrain, temporaryDirectory } from './binary.js';
+import { huntSeeds } from '../../src/tools/hunt/generate/shards.ts';
+import { library } from '../api/built.ts';
+import { passing, root, splitbrain, temporaryDirectory } from './binary.ts';
 
 function project(files: Readonly<Record<string, string>> = {}) {
   const directory = temporaryDirectory();

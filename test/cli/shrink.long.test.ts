@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 /** Servers vote for candidates with stale logs. Such a candidate is elected only after faults. */
 const careless = `scenario: careless

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Signals } from '../../src/cli/signals.js';
+import { Signals } from '../../src/cli/signals.ts';
 
 let signals: Signals;
 let nowMs = 0;

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { version } from '../../src/core/base/version.js';
-import { coldSplitbrain, passing, temporaryDirectory } from './binary.js';
+import { version } from '../../src/core/base/version.ts';
+import { coldSplitbrain, passing, temporaryDirectory } from './binary.ts';
 
 /** Runs a command in a new directory that contains `small.yaml`. */
 function inProject(scenario: string, ...args: string[]) {

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../size.js';
-import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
+import { sampled } from '../size.ts';
+import { binary, root, splitbrain, temporaryDirectory } from './binary.ts';
 
 const ENTERED = 'entered the handler\n';
 const HANG = 'for (;;);';

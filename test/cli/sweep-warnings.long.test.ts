@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sweepWarnings } from '../../src/cli/sweep/sweep-warnings.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
+import { sweepWarnings } from '../../src/cli/sweep/sweep-warnings.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 const scenario = scenarioOf('nodes: 3');
 const nothing = { shortfalls: [], lost: [], divergence: null, unended: [] };

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { binary, passing, splitbrain, temporaryDirectory } from './binary.js';
+import { sized } from '../size.ts';
+import { binary, passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** A node that counts heartbeats, and dies or fails according to its options. Runs depend only on the seed. */
 const mortal = `

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { finalLine, progressLine, spokenSeconds } from '../../src/cli/output/progress.js';
-import { chooseColour, columnsOf, decideColour, statusLine, warn } from '../../src/cli/output/terminal.js';
-import { paragraph } from '../../src/report/terminal/text.js';
+import { finalLine, progressLine, spokenSeconds } from '../../src/cli/output/progress.ts';
+import { chooseColour, columnsOf, decideColour, statusLine, warn } from '../../src/cli/output/terminal.ts';
+import { paragraph } from '../../src/report/terminal/text.ts';
 
 describe('decideColour', () => {
   const everything = { NO_COLOR: '1', FORCE_COLOR: '1' };

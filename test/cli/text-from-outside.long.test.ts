@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { quoted } from '../../src/report/index.js';
-import { sampled } from '../size.js';
-import { splitbrain, temporaryDirectory } from './binary.js';
+import { quoted } from '../../src/report/index.ts';
+import { sampled } from '../size.ts';
+import { splitbrain, temporaryDirectory } from './binary.ts';
 
 const ESC = '\u001b';
 /** Contains a colour code, a window title, GitHub commands, markup, a bidi override and wide characters. */

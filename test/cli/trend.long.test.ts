@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { passing, splitbrain, temporaryDirectory } from './binary.js';
+import { passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 it('compares sweeps from different commits, and rejects other files', () => {
   const directory = temporaryDirectory();

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { seedsInWords } from '../../src/operations/workers/jobs/seeds/seeds.js';
-import { binary, splitbrain, temporaryDirectory } from './binary.js';
+import { seedsInWords } from '../../src/operations/workers/jobs/seeds/seeds.ts';
+import { binary, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** The watchdog counts CPU time, so this limit holds on a busy machine too. */
 const IMPATIENT = { SPLITBRAIN_HANG_SECONDS: '2' };

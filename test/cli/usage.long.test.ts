@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { passing, splitbrain, temporaryDirectory } from './binary.js';
+import { passing, splitbrain, temporaryDirectory } from './binary.ts';
 
 describe('help', () => {
   it.each(['run', 'replay', 'merge', 'validate', 'check', 'list', 'explain'])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from './binary.js';
+import { directoryWith, splitbrain } from './binary.ts';
 
 /** Each server answers from its own state, so only a single server is correct. */
 const protocolWith = (model: string) => `

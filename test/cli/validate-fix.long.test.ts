@@ -1,7 +1,7 @@
 import { chmodSync, closeSync, lstatSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { directoryWith, splitbrain } from './binary.js';
+import { directoryWith, splitbrain } from './binary.ts';
 
 function fix(text: string, ...flags: string[]) {
   const directory = directoryWith({ 'a.yaml': text });

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { Verdict } from '../../src/core/runner/result.js';
-import { sweep } from '../../src/tools/lessons/sweep.js';
-import { scenariosOf } from '../../src/tools/lessons/witness.js';
-import { record } from '../../web/simulation/record.js';
-import { directoryWith, root, splitbrain } from './binary.js';
+import type { Verdict } from '../../src/core/runner/result.ts';
+import { sweep } from '../../src/tools/lessons/sweep.ts';
+import { scenariosOf } from '../../src/tools/lessons/witness.ts';
+import { record } from '../../web/simulation/record.ts';
+import { directoryWith, root, splitbrain } from './binary.ts';
 
 const SEEDS = [1, 2];
 

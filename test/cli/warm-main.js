@@ -5,9 +5,9 @@ import { readSync, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
 
-/** @type {typeof import('../../src/cli/precompiled.js')} */
+/** @type {typeof import('../../src/cli/precompiled.ts')} */
 const { importBuilt, loaded } = createRequire(import.meta.url)('../../dist/precompiled.cjs');
-const { main } = /** @type {typeof import('../../src/cli/main.js')} */ (await importBuilt('cli.js'));
+const { main } = /** @type {typeof import('../../src/cli/main.ts')} */ (await importBuilt('cli.js'));
 
 const REQUESTS_FD = 3;
 const RESPONSES_FD = 4;

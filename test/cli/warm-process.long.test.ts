@@ -1,8 +1,8 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Answer, coldSplitbrain, directoryWith, neutralEnvironment, passing } from './binary.js';
-import { WarmProcess } from './warm-process.js';
+import { type Answer, coldSplitbrain, directoryWith, neutralEnvironment, passing } from './binary.ts';
+import { WarmProcess } from './warm-process.ts';
 
 /** Every command that may run in the warm process, with its exit code. Later commands read the files of earlier ones. */
 const SESSION: readonly (readonly [command: string, code: number])[] = [

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { compilerFlags } from '../ci/engine-flags.js';
+import { compilerFlags } from '../ci/engine-flags.ts';
 
 export interface Answer {
   readonly code: number | null;

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { binary, directoryWith } from './binary.js';
+import { binary, directoryWith } from './binary.ts';
 
 const GOOD = "module.exports = 'good';";
 const BAD = "module.exports = 'bad';";

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { binary, directoryWith, splitbrain } from './binary.js';
+import { binary, directoryWith, splitbrain } from './binary.ts';
 
 const protocol = (extra = 0) => `import { defineProtocol, Node } from 'splitbrain';
 import { first } from './first.js';

@@ -1,10 +1,10 @@
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { useSharedCluster } from '../programs/native/initdb.js';
-import { find, isSupported } from '../programs/native/scenarios.js';
-import { sampled } from '../size.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { useSharedCluster } from '../programs/native/initdb.ts';
+import { find, isSupported } from '../programs/native/scenarios.ts';
+import { sampled } from '../size.ts';
 
 const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');
 const guide = read('docs/real-software/applications.md');

@@ -2,9 +2,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { sampled, sized } from '../size.js';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import { sampled, sized } from '../size.ts';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 const read = (...path: string[]) => readFileSync(join(root, ...path), 'utf8');
 const EXAMPLES = ['shop', 'packages', 'aedes', 'redlock', 'liferaft', 'automerge', 'pouchdb', 'postgres'];

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { conditions } from '../../src/core/checkers/conditions/registry.js';
-import { models } from '../../src/core/models/registry.js';
-import { root, temporaryDirectory } from '../cli/binary.js';
-import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
+import { conditions } from '../../src/core/checkers/conditions/registry.ts';
+import { models } from '../../src/core/models/registry.ts';
+import { root, temporaryDirectory } from '../cli/binary.ts';
+import { layOut, names, page, rows, section, withRealOutput } from './excerpts.ts';
 
 const text = page('scenarios/checking-histories.md');
 const reference = page('reference/histories.md');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { anomalies, anomalyNamed, levels } from '../../src/core/checkers/transactions/levels.js';
-import { names, page, rows, section } from './excerpts.js';
+import { anomalies, anomalyNamed, levels } from '../../src/core/checkers/transactions/levels.ts';
+import { names, page, rows, section } from './excerpts.ts';
 
 const text = page('reference/histories.md');
 

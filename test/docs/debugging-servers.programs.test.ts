@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { page } from './excerpts.js';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import { page } from './excerpts.ts';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 /** To refresh the output: npx vitest run test/docs/debugging-servers.programs.test.ts -u */
 it.runIf(process.platform === 'linux' && process.arch === 'x64')(

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { exitCode } from '../../src/cli/exit-code.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { table } from '../tidy/directories.js';
-import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
-import { families, mainProtocols, protocolBlocks } from './protocol-blocks.js';
+import { exitCode } from '../../src/cli/exit-code.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { table } from '../tidy/directories.ts';
+import { layOut, names, page, rows, section, withRealOutput } from './excerpts.ts';
+import { families, mainProtocols, protocolBlocks } from './protocol-blocks.ts';
 
 /** Every page, by its path below docs/. */
 const pages = (readdirSync(join(root, 'docs'), { recursive: true }) as string[])

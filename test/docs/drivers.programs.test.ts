@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { page, writeFiles } from './excerpts.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { page, writeFiles } from './excerpts.ts';
 
 /** The reader's server. It keeps its values in memory, so a crash loses them. */
 const SERVER = `import socket

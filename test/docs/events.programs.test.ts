@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, temporaryDirectory } from '../cli/binary.js';
-import { isSupported } from '../programs/native/scenarios.js';
-import { page, withRealOutput, writeFiles } from './excerpts.js';
+import { root, temporaryDirectory } from '../cli/binary.ts';
+import { isSupported } from '../programs/native/scenarios.ts';
+import { page, withRealOutput, writeFiles } from './excerpts.ts';
 
 it.runIf(isSupported)('docs/reference/events.md shows what its command prints', async () => {
   const text = page('reference/events.md');

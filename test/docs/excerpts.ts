@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, splitbrain } from '../cli/binary.js';
-import { agrees } from './page.js';
+import { root, splitbrain } from '../cli/binary.ts';
+import { agrees } from './page.ts';
 
 /** Reads a page from docs/. */
 export function page(path: string): string {

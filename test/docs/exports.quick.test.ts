@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from './shell.js';
+import { root } from './shell.ts';
 
 const source = join(root, 'src');
 const declaration = (name: string) =>
@@ -14,10 +14,10 @@ interface Export {
   readonly file: string;
 }
 
-/** Returns a module's re-exports: `export { a, type b } from './c.js'` and `export * from './c.js'`. */
+/** Returns a module's re-exports: `export { a, type b } from './c.ts'` and `export * from './c.ts'`. */
 function handedOn(file: string): readonly Export[] {
   const text = readFileSync(file, 'utf8');
-  const target = (specifier: string) => join(dirname(file), specifier.replace(/\.js$/, '.ts'));
+  const target = (specifier: string) => join(dirname(file), specifier);
   const named = [...text.matchAll(/^export (?:type )?\{([^}]*)\} from '([^']+)'/gm)].flatMap(([, names, specifier]) =>
     names!
       .split(',')
@@ -50,7 +50,7 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
   // A function that only gains the refusal of unknown options keeps the doc comment of the original.
   const [, module] = /^ = withOptions\('\w+', (\w+)\./.exec(text.slice(match.index + match[0].length)) ?? [];
   if (module !== undefined) {
-    const [, specifier] = new RegExp(`^import \\* as ${module} from '(.+)\\.js'`, 'm').exec(text)!;
+    const [, specifier] = new RegExp(`^import \\* as ${module} from '(.+)\\.ts'`, 'm').exec(text)!;
     return describeExport({ name, file: join(dirname(file), `${specifier}.ts`) });
   }
   const before = text.slice(0, match.index).trimEnd();

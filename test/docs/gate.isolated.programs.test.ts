@@ -16,7 +16,7 @@ import {
 import { delimiter, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { isInPath } from '../../src/io/search-path.js';
+import { isInPath } from '../../src/io/search-path.ts';
 import {
   binary,
   directoryWith,
@@ -25,9 +25,9 @@ import {
   root,
   splitbrain,
   temporaryDirectory,
-} from '../cli/binary.js';
-import { calmScenario, store } from '../cli/gate/store.js';
-import { sampled, sized } from '../size.js';
+} from '../cli/binary.ts';
+import { calmScenario, store } from '../cli/gate/store.ts';
+import { sampled, sized } from '../size.ts';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
 const blocks = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, yaml]) => parse(yaml!));

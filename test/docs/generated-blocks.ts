@@ -1,13 +1,13 @@
-import { glossary } from '../../src/cli/glossary.js';
-import { livenessProperties } from '../../src/core/checkers/liveness/registry.js';
-import { genericProperties } from '../../src/core/checkers/registry.js';
-import { metricsOf } from '../../src/core/metrics/registry.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { allKinds } from '../../src/core/runner/diagnostics/registry.js';
-import type { Scope, Severity } from '../../src/core/verdicts/table.js';
-import { KINDS } from '../../src/programs/shared/observations/kinds.js';
-import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
-import { symbols } from '../../src/report/symbols.js';
+import { glossary } from '../../src/cli/glossary.ts';
+import { livenessProperties } from '../../src/core/checkers/liveness/registry.ts';
+import { genericProperties } from '../../src/core/checkers/registry.ts';
+import { metricsOf } from '../../src/core/metrics/registry.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { allKinds } from '../../src/core/runner/diagnostics/registry.ts';
+import type { Scope, Severity } from '../../src/core/verdicts/table.ts';
+import { KINDS } from '../../src/programs/shared/observations/kinds.ts';
+import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.ts';
+import { symbols } from '../../src/report/symbols.ts';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
 export type Blocks = Readonly<Record<string, string>>;

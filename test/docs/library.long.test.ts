@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 it.skipIf(process.platform === 'win32')('docs/ci/library.md shows what its scripts print', async () => {
   const folder = new Folder();

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Folder, root } from './shell.js';
+import { Folder, root } from './shell.ts';
 
 /** A link, or a path in a message. Both files are relative to the root of the checkout or package. */
 interface Reference {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { swept } from '../relations/systems.js';
-import { page, rows, section } from './excerpts.js';
+import { swept } from '../relations/systems.ts';
+import { page, rows, section } from './excerpts.ts';
 
 interface Twins {
   /** Words of the wish that identify its row. */

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { page } from './excerpts.js';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import { page } from './excerpts.ts';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 describe('docs/real-software/maelstrom.md', () => {
   /** To refresh the output: npx vitest run test/docs/maelstrom.programs.test.ts -u */

@@ -1,4 +1,4 @@
-import type { Folder } from './shell.js';
+import type { Folder } from './shell.ts';
 
 /** A fenced code block: its language and its content. */
 const block = /^```(\w*)\n(.*?)^```$/gms;

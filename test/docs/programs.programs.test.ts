@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { NODE_FIELDS, SERVER_FIELDS } from '../../src/programs/scenario/fields.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { find, isSupported } from '../programs/native/scenarios.js';
-import { usePythonWithoutWrapper } from '../programs/toolchains.js';
-import { page, section, withRealOutput, writeFiles } from './excerpts.js';
+import { NODE_FIELDS, SERVER_FIELDS } from '../../src/programs/scenario/fields.ts';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { find, isSupported } from '../programs/native/scenarios.ts';
+import { usePythonWithoutWrapper } from '../programs/toolchains.ts';
+import { page, section, withRealOutput, writeFiles } from './excerpts.ts';
 
 const text = page('reference/programs.md');
 

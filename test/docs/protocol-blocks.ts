@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { withKind } from '../../src/core/base/text/names.js';
-import { genericProperties } from '../../src/core/checkers/registry.js';
-import type { Field } from '../../src/core/options/fields.js';
-import type { BugDefinition, ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { type Blocks, code, list, sentence, table } from './generated-blocks.js';
+import { withKind } from '../../src/core/base/text/names.ts';
+import { genericProperties } from '../../src/core/checkers/registry.ts';
+import type { Field } from '../../src/core/options/fields.ts';
+import type { BugDefinition, ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { type Blocks, code, list, sentence, table } from './generated-blocks.ts';
 
 /** The main protocols have a page each, with generated tables. */
 export const mainProtocols = protocols.filter(({ name }) =>

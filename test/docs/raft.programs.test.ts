@@ -3,12 +3,12 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { library } from '../api/built.js';
-import { resultOfSeed, sharedWorker } from '../api/shared-worker.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { find, isSupported } from '../programs/native/scenarios.js';
-import { usePythonWithoutWrapper } from '../programs/toolchains.js';
-import { sized } from '../size.js';
+import { library } from '../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../api/shared-worker.ts';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { find, isSupported } from '../programs/native/scenarios.ts';
+import { usePythonWithoutWrapper } from '../programs/toolchains.ts';
+import { sized } from '../size.ts';
 
 const EXAMPLE = join(root, 'examples/pysyncobj');
 /** The number of seeds in log-offsets.yaml. */

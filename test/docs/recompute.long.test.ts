@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
 
 const METRICS = ['detection-time', 'failover-time', 'recovery-time', 'unavailability', 'catch-up-time'];
 

@@ -1,7 +1,7 @@
 import type { Command, Option } from 'commander';
-import { createProgram } from '../../src/cli/program.js';
-import { reporters } from '../../src/report/index.js';
-import { type Blocks, code, sentence, table } from './generated-blocks.js';
+import { createProgram } from '../../src/cli/program.ts';
+import { reporters } from '../../src/report/index.ts';
+import { type Blocks, code, sentence, table } from './generated-blocks.ts';
 
 /** The commands whose options are those of another tool. The page only names them, and `--help` describes them. */
 const BORROWED_OPTIONS = ['maelstrom test'];

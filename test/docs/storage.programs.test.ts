@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { library } from '../api/built.js';
-import { resultOfSeed, sharedWorker } from '../api/shared-worker.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { find, isSupported } from '../programs/native/scenarios.js';
-import { usePythonWithoutWrapper } from '../programs/toolchains.js';
-import { sampled, sized } from '../size.js';
+import { library } from '../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../api/shared-worker.ts';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { find, isSupported } from '../programs/native/scenarios.ts';
+import { usePythonWithoutWrapper } from '../programs/toolchains.ts';
+import { sampled, sized } from '../size.ts';
 
 const examples = join(root, 'examples/storage');
 const guide = readFileSync(join(root, 'docs/real-software/storage.md'), 'utf8');

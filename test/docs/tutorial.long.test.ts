@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { page, withRealOutput, writeFiles } from './excerpts.js';
-import { Folder, root } from './shell.js';
+import { page, withRealOutput, writeFiles } from './excerpts.ts';
+import { Folder, root } from './shell.ts';
 
 // To refresh the output on the page: `npx vitest run test/docs/tutorial.long.test.ts -u`.
 it('docs/start/tutorial.md runs as typed in a project that installed the tarball', async () => {

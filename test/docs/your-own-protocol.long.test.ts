@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ProtocolSourceError } from '../../src/core/protocol/check-source.js';
-import { defineProtocol } from '../../src/core/protocol/define.js';
-import { names, page, section } from './excerpts.js';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import type { ProtocolSourceError } from '../../src/core/protocol/check-source.ts';
+import { defineProtocol } from '../../src/core/protocol/define.ts';
+import { names, page, section } from './excerpts.ts';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 // The second page continues the project of the first.
 const pages = ['protocols/your-own-protocol.md', 'reference/node-api.md'];

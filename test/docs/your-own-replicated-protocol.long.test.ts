@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { page } from './excerpts.js';
-import { follow } from './page.js';
-import { Folder, root } from './shell.js';
+import { page } from './excerpts.ts';
+import { follow } from './page.ts';
+import { Folder, root } from './shell.ts';
 
 const name = 'protocols/your-own-replicated-protocol.md';
 const text = page(name);

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { page, section, writeFiles } from '../docs/excerpts.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { page, section, writeFiles } from '../docs/excerpts.ts';
 
 const text = page('teaching/changing-a-rule.md');
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { keyMoments } from '../../src/report/narration/summary.js';
-import { answerOf } from '../../src/tools/explore/goals/answer-of.js';
-import { exploreJob } from '../../src/tools/explore/job.js';
-import { AN_OUTCOME } from '../../src/tools/explore/search/search-goal.js';
-import { bySteps } from '../tools/explore/explore.js';
-import { answerTo, example, logs } from './example.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { keyMoments } from '../../src/report/narration/summary.ts';
+import { answerOf } from '../../src/tools/explore/goals/answer-of.ts';
+import { exploreJob } from '../../src/tools/explore/job.ts';
+import { AN_OUTCOME } from '../../src/tools/explore/search/search-goal.ts';
+import { bySteps } from '../tools/explore/explore.ts';
+import { answerTo, example, logs } from './example.ts';
 
 const NO_MESSAGES = 'if no message is in flight in the given state';
 const DECIDED = [

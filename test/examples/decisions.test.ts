@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { reasonsOf } from '../../src/report/narration/reasons.js';
-import { keyMoments } from '../../src/report/narration/summary.js';
-import { recorded } from '../core/runner/scenario-of.js';
-import { example, logs } from './example.js';
+import { reasonsOf } from '../../src/report/narration/reasons.ts';
+import { keyMoments } from '../../src/report/narration/summary.ts';
+import { recorded } from '../core/runner/scenario-of.ts';
+import { example, logs } from './example.ts';
 
 const TRANSFER = 'request c1 coordinator1 transfer participant1 participant2';
 const threePhase = (...steps: string[]) => ({ protocol: 'three-phase-commit', nodes: 2, steps: [TRANSFER, ...steps] });

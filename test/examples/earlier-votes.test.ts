@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { example, outcomesOf } from './example.js';
+import { example, outcomesOf } from './example.ts';
 
 const SECOND_BALLOT = 'fire n2 Propose, flush except Accept, drop, crash n3';
 const afterFirstBallot = (held: string) => ({

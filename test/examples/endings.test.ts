@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { captionsOf } from '../../src/report/narration/captions.js';
-import { example, RAFT } from './example.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { captionsOf } from '../../src/report/narration/captions.ts';
+import { example, RAFT } from './example.ts';
 
 const ANSWERS = new Set(['ok', 'fail', 'role', 'suspect', 'paxos:learn', 'transaction:decided']);
 

@@ -1,10 +1,10 @@
-import type { ProtocolDefinition } from '../../src/api/index.js';
-import { withoutPause } from '../../src/core/runner/turns.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.js';
-import { AN_OUTCOME, THE_STATE } from '../../src/tools/explore/search/search-goal.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { bySteps, explore } from '../tools/explore/explore.js';
+import type { ProtocolDefinition } from '../../src/api/index.ts';
+import { withoutPause } from '../../src/core/runner/turns.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.ts';
+import { AN_OUTCOME, THE_STATE } from '../../src/tools/explore/search/search-goal.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { bySteps, explore } from '../tools/explore/explore.ts';
 
 export const RAFT = { use: 'raft', textbook: true };
 

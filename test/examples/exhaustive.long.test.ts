@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { GivenDefinition, ServerState } from '../../src/core/protocol/examples.js';
-import { paxosGiven } from '../../src/protocols/consensus/paxos/given.js';
-import { raftGiven } from '../../src/protocols/consensus/raft/given/index.js';
-import { type Acceptor, paxosStates, type RaftServer, raftStates } from './exhaustive.js';
+import type { GivenDefinition, ServerState } from '../../src/core/protocol/examples.ts';
+import { paxosGiven } from '../../src/protocols/consensus/paxos/given.ts';
+import { raftGiven } from '../../src/protocols/consensus/raft/given/index.ts';
+import { type Acceptor, paxosStates, type RaftServer, raftStates } from './exhaustive.ts';
 
 type States = readonly (readonly ServerState[])[];
 

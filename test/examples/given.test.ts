@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { recorded } from '../core/runner/scenario-of.js';
-import { sized } from '../size.js';
-import { explore } from '../tools/explore/explore.js';
-import { answerTo, byNode, example, logs, RAFT, reachVerdictOf } from './example.js';
-import { paxosState, raftState } from './papers.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { recorded } from '../core/runner/scenario-of.ts';
+import { sized } from '../size.ts';
+import { explore } from '../tools/explore/explore.ts';
+import { answerTo, byNode, example, logs, RAFT, reachVerdictOf } from './example.ts';
+import { paxosState, raftState } from './papers.ts';
 
 const vote = (ballot: number, value: string) => ({ accepted: { ballot, value } });
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { sized } from '../size.js';
-import { byNode, example, outcomesOf, RAFT } from './example.js';
-import { paxosState, possibleLeaders, possibleValues, raftState } from './papers.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { sized } from '../size.ts';
+import { byNode, example, outcomesOf, RAFT } from './example.ts';
+import { paxosState, possibleLeaders, possibleValues, raftState } from './papers.ts';
 
 const seeds = Array.from({ length: sized(6, 200) }, (_, seed) => seed);
 

@@ -1,5 +1,5 @@
 // Generates states and calculates their outcomes directly from the rules of the papers, without the simulator.
-import { drawIndex, randomStream } from '../../src/core/sim/random/random.js';
+import { drawIndex, randomStream } from '../../src/core/sim/random/random.ts';
 
 export interface RaftServer {
   term: number;

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { directoryWith, root, splitbrain } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { directoryWith, root, splitbrain } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 
 const examplesIn = (folder: string, code: number) =>
   readdirSync(join(root, 'examples', folder))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
 
 function load(steps: string, protocol = 'raft') {
   const text = `scenario: a\nprotocol: ${protocol}\nnodes: 3\nsteps: ${steps}\n`;

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { parseRanges, parseSeed } from '../../src/operations/workers/jobs/seeds/seeds.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { keyMoments } from '../../src/report/narration/summary.js';
-import { HandsOnSession, takeoverAt } from '../../src/tools/explore/interactive/hands-on.js';
-import { scenarioWithSteps } from '../../src/tools/explore/interactive/saved-steps.js';
-import { recorded, scenariosOf } from '../core/runner/scenario-of.js';
-import { explore } from '../tools/explore/explore.js';
-import { example, logs, outcomesOf } from './example.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { parseRanges, parseSeed } from '../../src/operations/workers/jobs/seeds/seeds.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { keyMoments } from '../../src/report/narration/summary.ts';
+import { HandsOnSession, takeoverAt } from '../../src/tools/explore/interactive/hands-on.ts';
+import { scenarioWithSteps } from '../../src/tools/explore/interactive/saved-steps.ts';
+import { recorded, scenariosOf } from '../core/runner/scenario-of.ts';
+import { explore } from '../tools/explore/explore.ts';
+import { example, logs, outcomesOf } from './example.ts';
 
 it.each([1, 2, 3, 4, 5])(
   'the server whose timer is fired wins, although other timers were due first (seed %i)',

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { library } from '../api/built.js';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { library } from '../api/built.ts';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 
 const SEEDS = 100;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { load } from '../protocols/conformance/subjects.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { load } from '../protocols/conformance/subjects.ts';
 
 /** Each of the n − 1 lieutenants acts as the commander of the others, recursively to depth m. */
 describe('the oral-message algorithm', () => {

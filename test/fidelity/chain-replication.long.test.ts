@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { metricsOf } from './cost.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { metricsOf } from './cost.ts';
 
 const FILE = 'test/fidelity/chain-cost.yaml';
 /** Messages between clients and servers, which the metric leaves out. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { splitbrain } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { splitbrain } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 
 /** The full size runs long enough to find the optimum to within 2%. */
 const full = sized(false, true);

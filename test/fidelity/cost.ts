@@ -1,4 +1,4 @@
-import { splitbrain } from '../cli/binary.js';
+import { splitbrain } from '../cli/binary.ts';
 
 export interface Figures {
   readonly count: number;

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { version } from '../../src/core/base/version.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { reportDocument } from '../../src/report/reporters/json-report.js';
+import { version } from '../../src/core/base/version.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { reportDocument } from '../../src/report/reporters/json-report.ts';
 
 /** One row of a cost table, in counts and milliseconds. */
 export interface Costs {

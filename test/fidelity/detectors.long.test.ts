@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { type Figures, metricsOf } from './cost.js';
+import { sized } from '../size.ts';
+import { type Figures, metricsOf } from './cost.ts';
 
 const NFD_S = 'scenarios/heartbeat/nfd-s.yaml';
 const FIRST_DETECTION = 'scenarios/swim/first-detection.yaml';

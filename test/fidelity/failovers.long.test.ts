@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { appliesTo, hasFailover, PRESET_SEEDS, PRODUCTS, scenarioOf } from '../../scripts/preset-faults.js';
-import type { Difference } from '../../src/core/protocol/presets/preset.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { FAILOVER_FAULTS } from '../../src/protocols/presets/failover-faults.js';
-import { findPreset } from '../../src/protocols/presets/index.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import type { Difference } from '../../src/core/protocol/presets/preset.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { FAILOVER_FAULTS } from '../../src/protocols/presets/failover-faults.ts';
+import { findPreset } from '../../src/protocols/presets/index.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 const page = readFileSync(new URL('./failovers.md', import.meta.url), 'utf8');
 

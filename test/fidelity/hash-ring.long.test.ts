@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { metricsOf } from './cost.js';
+import { sized } from '../size.ts';
+import { metricsOf } from './cost.ts';
 
 /** Bounds on the ratio of the simulated value to the published one. */
 const within = (share: number) => ({ atLeast: 1 - share, atMost: 1 + share });

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
 
 it.each(readdirSync('scenarios/incidents'))('%s has the reported outcome in every variant', (name) => {
   const file = `scenarios/incidents/${name}`;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { metricsOf } from './cost.js';
+import { metricsOf } from './cost.ts';
 
 /** Returns the mean number of gossip rounds until an update has reached all nodes. */
 function rounds(nodes: number): number {

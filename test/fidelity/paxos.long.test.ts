@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { metricsOf } from './cost.js';
+import { metricsOf } from './cost.ts';
 
 const FILE = 'test/fidelity/paxos-cost.yaml';
 

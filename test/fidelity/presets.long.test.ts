@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { median, runsOf } from '../protocols/presets/run.js';
+import { median, runsOf } from '../protocols/presets/run.ts';
 
 const failoverMs = (protocol: string, fault: string, nodes = 3) => {
   const text = `protocol: { ${protocol} }\nnodes: ${nodes}\nclients: 0\nrun: { for: ${fault === 'pause' ? 30 : 20}s, settle: 0 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { metricsOfVariant } from './cost.js';
+import { metricsOfVariant } from './cost.ts';
 
 const FILE = 'test/fidelity/quorum-replication-cost.yaml';
 

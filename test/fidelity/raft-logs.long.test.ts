@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { SteppedRun } from '../../src/core/runner/stepped-run.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import type { NodeDisk } from '../../src/core/sim/disk/node-disk.js';
-import type { NodeId } from '../../src/core/sim/message.js';
-import { PASS } from '../../src/core/sim/network/message-types.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
+import { SteppedRun } from '../../src/core/runner/stepped-run.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import type { NodeDisk } from '../../src/core/sim/disk/node-disk.ts';
+import type { NodeId } from '../../src/core/sim/message.ts';
+import { PASS } from '../../src/core/sim/network/message-types.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import type { Entry } from '../../src/protocols/consensus/raft/messages.ts';
 
 interface Start {
   readonly term: number;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { type Figures, metricsOf, metricsOfVariant } from './cost.js';
+import { sized } from '../size.ts';
+import { type Figures, metricsOf, metricsOfVariant } from './cost.ts';
 
 /** The full size uses the published number of runs and the published tolerance. */
 const FULL = sized(false, true);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { costsOf } from './costs-of-commit.js';
+import { costsOf } from './costs-of-commit.ts';
 
 /**
  * Bernstein, Hadzilacos & Goodman 1987, section 7.5: five rounds of N messages (vote request, vote, pre-commit,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { costsOf } from './costs-of-commit.js';
+import { costsOf } from './costs-of-commit.ts';
 
 /**
  * Gray & Lamport, "Consensus on Transaction Commit", 2006, section 3.1. The first of N resource managers to prepare

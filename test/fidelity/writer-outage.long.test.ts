@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { median, runsOf } from '../protocols/presets/run.js';
-import { sized } from '../size.js';
+import { median, runsOf } from '../protocols/presets/run.ts';
+import { sized } from '../size.ts';
 
 const consul = 'consul, raft_prevote_disabled: true, raft_multiplier:';
 const etcd = 'etcd, heartbeat-interval: 500, election-timeout: 2500';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, expect, it } from 'vitest';
 import budget from '../../bench/budget.json' with { type: 'json' };
-import { root } from '../cli/binary.js';
+import { root } from '../cli/binary.ts';
 
 let counts: ReadonlyMap<string, number>;
 

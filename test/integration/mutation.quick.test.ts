@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { mutantsOf, withMutants } from '../../scripts/mutation/mutants.js';
-import { MutantSwitch } from '../../scripts/mutation/switch.js';
-import { TARGETS } from '../../scripts/mutation/targets.js';
-import { root } from '../cli/binary.js';
+import { mutantsOf, withMutants } from '../../scripts/mutation/mutants.ts';
+import { MutantSwitch } from '../../scripts/mutation/switch.ts';
+import { TARGETS } from '../../scripts/mutation/targets.ts';
+import { root } from '../cli/binary.ts';
 
 it('each switched mutant behaves like the same edit of the text', () => {
   const text = `(a, b) => {

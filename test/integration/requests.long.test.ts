@@ -2,25 +2,25 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { faults } from '../../src/core/faults/registry.js';
-import { keepsDown } from '../../src/core/faults/traits.js';
-import { LATENCY } from '../../src/core/metrics/availability/operation-latency.js';
-import { metricsOf } from '../../src/core/metrics/registry.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { mixes } from '../../src/core/scenario/sections/faults/mixes.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { withReferencedFiles } from '../../src/operations/load/referenced-files.js';
-import { byzantineGenerals } from '../../src/protocols/byzantine/byzantine-generals/index.js';
-import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
-import { twoPhaseCommit } from '../../src/protocols/commit/two-phase-commit/index.js';
-import { raft } from '../../src/protocols/consensus/raft/index.js';
-import { presets } from '../../src/protocols/presets/index.js';
-import { compare } from '../../src/tools/compare/node/index.js';
-import { directoryWith } from '../cli/binary.js';
+import { faults } from '../../src/core/faults/registry.ts';
+import { keepsDown } from '../../src/core/faults/traits.ts';
+import { LATENCY } from '../../src/core/metrics/availability/operation-latency.ts';
+import { metricsOf } from '../../src/core/metrics/registry.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { mixes } from '../../src/core/scenario/sections/faults/mixes.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { withReferencedFiles } from '../../src/operations/load/referenced-files.ts';
+import { byzantineGenerals } from '../../src/protocols/byzantine/byzantine-generals/index.ts';
+import { pbft } from '../../src/protocols/byzantine/pbft/index.ts';
+import { twoPhaseCommit } from '../../src/protocols/commit/two-phase-commit/index.ts';
+import { raft } from '../../src/protocols/consensus/raft/index.ts';
+import { presets } from '../../src/protocols/presets/index.ts';
+import { compare } from '../../src/tools/compare/node/index.ts';
+import { directoryWith } from '../cli/binary.ts';
 
 const base = {
   scenario: 'a',

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { LocalSlurm } from './local-slurm.js';
+import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { LocalSlurm } from './local-slurm.ts';
 
 // `npm run test:slurm`. Needs Debian with current package lists. SLURM_LOG=1 prints the daemons' logs.
 describe('ci/slurm.sh on a real Slurm', { timeout: 900_000 }, () => {

@@ -2,11 +2,11 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Draws } from '../../src/core/sim/random/draws.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { library, written } from '../api/built.js';
-import { directoryWith, root, splitbrain } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { Draws } from '../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { library, written } from '../api/built.ts';
+import { directoryWith, root, splitbrain } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 
 const raft = { protocol: 'raft', nodes: 3, clients: { count: 1, rate: '10/s' }, run: { for: '2s', seeds: 6 } };
 const anyLatency = { 'operation-latency.max': { atMost: '9s' } };

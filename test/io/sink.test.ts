@@ -2,7 +2,7 @@ import { chmodSync, lstatSync, mkdtempSync, readFileSync, rmSync, statSync, syml
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { writeFileAtomically } from '../../src/io/sink.js';
+import { writeFileAtomically } from '../../src/io/sink.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-sink-'));
 afterAll(() => rmSync(directory, { recursive: true }));

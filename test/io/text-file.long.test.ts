@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readText, TextReader } from '../../src/io/text-file.js';
-import { passing, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { readText, TextReader } from '../../src/io/text-file.ts';
+import { passing, splitbrain, temporaryDirectory } from '../cli/binary.ts';
 
 const text = 'scenario: a\r\nabout: naïve 日本 😀\r\nprotocol: raft\r\n';
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
-import { JOURNEYS } from './journeys.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
+import { JOURNEYS } from './journeys.ts';
 
 const [PASS, FAIL] = [0, 1];
 const LONGEST_REPLAY = 150;

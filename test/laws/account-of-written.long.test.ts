@@ -1,12 +1,12 @@
 // The law: a check that a user has written, in a scenario or in a protocol, is made or is in the account.
 
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, protocols } from '../../src/api/index.js';
-import type { PropertyContext } from '../../src/core/checkers/property.js';
-import { EXPECT_FIELDS } from '../../src/core/scenario/fields/table.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
-import { FORMS, OVERRIDES } from './account/forms.js';
-import { firstSeedOf } from './account/trial.js';
+import { defineProtocol, protocols } from '../../src/api/index.ts';
+import type { PropertyContext } from '../../src/core/checkers/property.ts';
+import { EXPECT_FIELDS } from '../../src/core/scenario/fields/table.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
+import { FORMS, OVERRIDES } from './account/forms.ts';
+import { firstSeedOf } from './account/trial.ts';
 
 it('has the forms of every field of expect', () => {
   expect(Object.keys(FORMS).sort()).toEqual(Object.keys(EXPECT_FIELDS).sort());

@@ -2,9 +2,9 @@
 
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { editsOf } from './account/edits.js';
-import { checkedIn, isNamed, resultOf } from './account/trial.js';
+import { sized } from '../size.ts';
+import { editsOf } from './account/edits.ts';
+import { checkedIn, isNamed, resultOf } from './account/trial.ts';
 
 const SAMPLED_FRACTION = sized(0.04, 1);
 const CLIENTS = { count: 2, rate: '20/s' };

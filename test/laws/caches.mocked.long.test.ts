@@ -5,15 +5,15 @@ import { copyFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { readCached, writeCached } from '../../src/io/cache.js';
-import { bundleProgram } from '../../src/programs/async/node/bundle.js';
-import { temporaryDirectory } from '../cli/binary.js';
-import { type Edit, edits, NEW, OLD, type Tree } from './caches/edits.js';
-import { damages, entriesIn } from './caches/entries.js';
+import { readCached, writeCached } from '../../src/io/cache.ts';
+import { bundleProgram } from '../../src/programs/async/node/bundle.ts';
+import { temporaryDirectory } from '../cli/binary.ts';
+import { type Edit, edits, NEW, OLD, type Tree } from './caches/edits.ts';
+import { damages, entriesIn } from './caches/entries.ts';
 
 const machine = vi.hoisted(() => ({ links: 0, afterLink: () => {}, hasFrozenTimes: false }));
 
-vi.mock(import('../../src/io/build-tools.js'), async (original) => {
+vi.mock(import('../../src/io/build-tools.ts'), async (original) => {
   const tools = await original();
   const esbuild = tools.loadEsbuild();
   const build = (options: BuildOptions) =>

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { traceLaws } from './checkers/index.js';
-import { experiments } from './experiments/index.js';
-import { EVENTS, FAULT_FEATURES, FEATURES, fieldsOf, VERBS } from './grid/features.js';
-import { FAULTS, TRIGGERS } from './grid/samples.js';
-import type { Law } from './law.js';
-import { distinct, without } from './model/collections.js';
-import { PROTOCOL_NAMES } from './recovery/run.js';
-import { MAIN_STORIES, OTHER_STORIES } from './recovery/stories.js';
-import { LIVENESS_PROPERTIES } from './verdicts/judge.js';
-import { SUBJECTS } from './verdicts/subjects.js';
+import { traceLaws } from './checkers/index.ts';
+import { experiments } from './experiments/index.ts';
+import { EVENTS, FAULT_FEATURES, FEATURES, fieldsOf, VERBS } from './grid/features.ts';
+import { FAULTS, TRIGGERS } from './grid/samples.ts';
+import type { Law } from './law.ts';
+import { distinct, without } from './model/collections.ts';
+import { PROTOCOL_NAMES } from './recovery/run.ts';
+import { MAIN_STORIES, OTHER_STORIES } from './recovery/stories.ts';
+import { LIVENESS_PROPERTIES } from './verdicts/judge.ts';
+import { SUBJECTS } from './verdicts/subjects.ts';
 
 /** These act only on the processes and files of real programs, which a probe does not have. See `test/programs`. */
 const FOR_PROGRAMS = [

@@ -1,11 +1,11 @@
 // A missed limit that the scenario has written fails, and one that is met does not. The exceptions below are those of
 // "Deadlines that are not judged" in docs/reference/liveness.md.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { SUBJECTS, withHeal } from './deadlines/cases.js';
-import type { Deadline } from './deadlines/oracle.js';
-import { drawTrial, record, type Trial, trialOf } from './deadlines/trial.js';
-import { upTo } from './model/collections.js';
+import { sized } from '../size.ts';
+import { SUBJECTS, withHeal } from './deadlines/cases.ts';
+import type { Deadline } from './deadlines/oracle.ts';
+import { drawTrial, record, type Trial, trialOf } from './deadlines/trial.ts';
+import { upTo } from './model/collections.ts';
 
 const CASES_PER_PROTOCOL = sized(40, 300);
 const TIMEOUT_MS = 900_000;

@@ -4,10 +4,10 @@
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { find, isSupported } from '../programs/native/scenarios.js';
-import { type Cell, cellsOf, limitOf, losesOrder } from './durability/cells.js';
-import { findsLoss, installPrograms } from './durability/judge.js';
-import { SERVERS } from './durability/servers.js';
+import { find, isSupported } from '../programs/native/scenarios.ts';
+import { type Cell, cellsOf, limitOf, losesOrder } from './durability/cells.ts';
+import { findsLoss, installPrograms } from './durability/judge.ts';
+import { SERVERS } from './durability/servers.ts';
 
 const runsNativePrograms = isSupported && Boolean(find('gcc'));
 let directory: string;

@@ -1,4 +1,4 @@
 import { it } from 'vitest';
-import { experiments } from './experiments/index.js';
+import { experiments } from './experiments/index.ts';
 
 for (const { name, statement, test } of experiments) it(`${name}: ${statement}`, test);

@@ -1,12 +1,12 @@
 // With its default times, each built-in protocol must work on any network between regions and on any slow disk.
 import { describe, expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { recoveryAllowanceUs } from '../../src/core/scenario/recovery-allowance.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { recorded, scenariosOf } from '../core/runner/scenario-of.js';
-import { sampled, sized } from '../size.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { recoveryAllowanceUs } from '../../src/core/scenario/recovery-allowance.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { recorded, scenariosOf } from '../core/runner/scenario-of.ts';
+import { sampled, sized } from '../size.ts';
 
 const SEEDS = sized([1], [1, 2, 3, 4, 5]);
 

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { fixed, load } from './fixes/fixed.js';
-import { SLIPS, spoiled } from './fixes/slips.js';
+import { sized } from '../size.ts';
+import { fixed, load } from './fixes/fixed.ts';
+import { SLIPS, spoiled } from './fixes/slips.ts';
 
 /** These have what the bundled scenarios lack: block style, anchors, comments within entries, and unusual units. */
 const SCENARIOS = [

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { traceLaws } from './checkers/index.js';
-import { SUITES } from './grid/cells.js';
-import { checkCells, type Findings } from './grid/check.js';
-import { groupBy } from './model/collections.js';
+import { traceLaws } from './checkers/index.ts';
+import { SUITES } from './grid/cells.ts';
+import { checkCells, type Findings } from './grid/check.ts';
+import { groupBy } from './model/collections.ts';
 
 const checked = new Map<string, Findings>();
 

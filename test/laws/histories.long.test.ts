@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { UsageError } from '../../src/core/options/usage-error.js';
-import { checkHistory } from '../../src/tools/check/node/index.js';
-import { sampled, sized } from '../size.js';
-import { formats, misread, understood, withExtraFields } from './histories/spellings.js';
-import { anyTwins, type Operation } from './histories/twins.js';
+import { UsageError } from '../../src/core/options/usage-error.ts';
+import { checkHistory } from '../../src/tools/check/node/index.ts';
+import { sampled, sized } from '../size.ts';
+import { formats, misread, understood, withExtraFields } from './histories/spellings.ts';
+import { anyTwins, type Operation } from './histories/twins.ts';
 
 const FORMATS = Object.keys(formats);
 

@@ -1,4 +1,4 @@
-import type { Run } from './model/run.js';
+import type { Run } from './model/run.ts';
 
 /** A rule from the manual or from physics. */
 export interface Law {

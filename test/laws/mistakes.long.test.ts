@@ -4,12 +4,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { workloads } from '../../src/core/workloads/registry.js';
-import { library } from '../api/built.js';
-import { sharedWorker } from '../api/shared-worker.js';
-import { temporaryDirectory } from '../cli/binary.js';
-import { sampled, sized } from '../size.js';
-import { isDetectable, isExempt } from './mistakes/exemptions.js';
+import { workloads } from '../../src/core/workloads/registry.ts';
+import { library } from '../api/built.ts';
+import { sharedWorker } from '../api/shared-worker.ts';
+import { temporaryDirectory } from '../cli/binary.ts';
+import { sampled, sized } from '../size.ts';
+import { isDetectable, isExempt } from './mistakes/exemptions.ts';
 
 const MISTAKES = ['forgets-writes', 'two-primaries', 'backup-reads', 'repeats-retries'];
 const STORE = new URL('mistakes/store.mjs', import.meta.url);

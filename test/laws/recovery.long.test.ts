@@ -1,11 +1,11 @@
 // Two laws of liveness: nothing stays broken in a pass, and a guess never fails a run. Their cases come from the
 // protocols' definitions, so a new message, timer or timeout is tried without a change here.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { sampled, sized } from '../size.js';
-import { shuffled } from './model/shuffled.js';
-import { deafnessesOf, tryDeafness } from './recovery/deafness.js';
-import { slownessesOf, trySlowness } from './recovery/slowness.js';
-import { MAIN_STORIES, OTHER_STORIES, type Story } from './recovery/stories.js';
+import { sampled, sized } from '../size.ts';
+import { shuffled } from './model/shuffled.ts';
+import { deafnessesOf, tryDeafness } from './recovery/deafness.ts';
+import { slownessesOf, trySlowness } from './recovery/slowness.ts';
+import { MAIN_STORIES, OTHER_STORIES, type Story } from './recovery/stories.ts';
 
 const TIMEOUT_MS = 3_600_000;
 const ALL = Number.POSITIVE_INFINITY;

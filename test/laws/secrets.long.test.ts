@@ -5,10 +5,10 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { createProgram } from '../../src/cli/program.js';
-import { sampled, sized } from '../size.js';
-import { COMMANDS, WITHOUT_SECRETS } from './secrets/commands.js';
-import { everyReporter, projectWith } from './secrets/project.js';
+import { createProgram } from '../../src/cli/program.ts';
+import { sampled, sized } from '../size.ts';
+import { COMMANDS, WITHOUT_SECRETS } from './secrets/commands.ts';
+import { everyReporter, projectWith } from './secrets/project.ts';
 
 const FLAG = ['--set', 'protocol.env.OF_FLAG=FAKE-flag-1'];
 

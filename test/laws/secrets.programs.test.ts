@@ -2,9 +2,9 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { isSupported } from '../programs/native/scenarios.js';
-import { COMMANDS } from './secrets/commands.js';
-import { everyReporter, projectWith } from './secrets/project.js';
+import { isSupported } from '../programs/native/scenarios.ts';
+import { COMMANDS } from './secrets/commands.ts';
+import { everyReporter, projectWith } from './secrets/project.ts';
 
 const DOTENV = 'API_KEY=FAKE-dotenv-1\nDB_PASSWORD=postgres\n';
 

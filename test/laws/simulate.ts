@@ -1,10 +1,10 @@
-import { defaultRegistry, loadScenarios, runSeed } from '../../src/api/index.js';
-import { groupBy, upTo } from './model/collections.js';
-import type { Fields } from './model/scenario.js';
-import type { TraceEvent } from './model/trace.js';
-import { CONNECTED_PROBE, FRAGILE_PROBE, MESH, PROBE } from './probes/constants.js';
-import { mesh } from './probes/mesh.js';
-import { connectedProbe, fragileProbe, probe } from './probes/probe.js';
+import { defaultRegistry, loadScenarios, runSeed } from '../../src/api/index.ts';
+import { groupBy, upTo } from './model/collections.ts';
+import type { Fields } from './model/scenario.ts';
+import type { TraceEvent } from './model/trace.ts';
+import { CONNECTED_PROBE, FRAGILE_PROBE, MESH, PROBE } from './probes/constants.ts';
+import { mesh } from './probes/mesh.ts';
+import { connectedProbe, fragileProbe, probe } from './probes/probe.ts';
 
 const REGISTRIES = new Map([
   [PROBE, defaultRegistry(probe)],

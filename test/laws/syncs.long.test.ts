@@ -2,10 +2,10 @@
 // the same files as its twin that awaits them.
 
 import { describe, expect, it } from 'vitest';
-import { sampled, sized } from '../size.js';
-import type { Fields } from './model/scenario.js';
-import { type Crash, crashesOf, filesAfter } from './syncs/crashes.js';
-import { FOUR_APPENDS, PROGRAMS } from './syncs/programs.js';
+import { sampled, sized } from '../size.ts';
+import type { Fields } from './model/scenario.ts';
+import { type Crash, crashesOf, filesAfter } from './syncs/crashes.ts';
+import { FOUR_APPENDS, PROGRAMS } from './syncs/programs.ts';
 
 /** Each time has ten crashes, so this step varies the state and the file system as well as the time. */
 const STEP = 19;

@@ -1,18 +1,18 @@
 // A fault at a fixed time must meet the periodic timers in all their phases. A built-in protocol that obeys this law
 // needs no reruns with later faults.
 import { describe, expect, it } from 'vitest';
-import { REACTION_TIMES } from '../../src/core/metrics/registry.js';
-import { coversPhases } from '../../src/core/runner/reruns/shift.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { longestPeriodOf } from '../../src/core/scenario/periods/periods.js';
-import { longestTimeoutUs } from '../../src/core/scenario/recovery-allowance.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import type { Listener } from '../../src/core/sim/listening/listener.js';
-import type { World } from '../../src/core/sim/world.js';
-import { presets } from '../../src/protocols/presets/index.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { sized } from '../size.js';
+import { REACTION_TIMES } from '../../src/core/metrics/registry.ts';
+import { coversPhases } from '../../src/core/runner/reruns/shift.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { longestPeriodOf } from '../../src/core/scenario/periods/periods.ts';
+import { longestTimeoutUs } from '../../src/core/scenario/recovery-allowance.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import type { Listener } from '../../src/core/sim/listening/listener.ts';
+import type { World } from '../../src/core/sim/world.ts';
+import { presets } from '../../src/protocols/presets/index.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { sized } from '../size.ts';
 
 const SEEDS = Array.from({ length: sized(50, 400) }, (_, index) => index + 1);
 /** The Kolmogorov-Smirnov distance that two samples of one distribution exceed once in a thousand trials. */

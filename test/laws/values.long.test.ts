@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library } from '../api/built.js';
-import { temporaryDirectory } from '../cli/binary.js';
-import { sampled } from '../size.js';
+import { library } from '../api/built.ts';
+import { temporaryDirectory } from '../cli/binary.ts';
+import { sampled } from '../size.ts';
 import { HOLDERS } from './values/holders.mjs';
 
 const pool = new library.WorkerPool({ size: 1 });

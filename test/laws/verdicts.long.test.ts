@@ -1,9 +1,9 @@
 // Each liveness property, however a scenario asks for it: a lasting defect never passes, and a correct protocol fails
 // only a limit that the scenario has written.
 import { describe, expect, it } from 'vitest';
-import { type Cell, cellsOf, hasWrittenLimit } from './verdicts/cells.js';
-import { type Judgement, judge } from './verdicts/judge.js';
-import { SUBJECTS } from './verdicts/subjects.js';
+import { type Cell, cellsOf, hasWrittenLimit } from './verdicts/cells.ts';
+import { type Judgement, judge } from './verdicts/judge.ts';
+import { SUBJECTS } from './verdicts/subjects.ts';
 
 const ROW_TIMEOUT_MS = 600_000;
 

@@ -1,16 +1,16 @@
 // Generates the kind of scenario that a newcomer writes: a few lines, mostly defaults, and round numbers.
 import { parse, stringify } from 'yaml';
-import type { FaultDefinition } from '../../src/core/faults/definition.js';
-import { faults } from '../../src/core/faults/registry.js';
-import { hasDuration } from '../../src/core/faults/traits.js';
-import { crash } from '../../src/core/faults/verbs/crash.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { type Document, loadScenarios } from '../../src/core/scenario/index.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { Draws } from '../../src/core/sim/random/draws.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { protocols } from '../../src/protocols/registry.js';
+import type { FaultDefinition } from '../../src/core/faults/definition.ts';
+import { faults } from '../../src/core/faults/registry.ts';
+import { hasDuration } from '../../src/core/faults/traits.ts';
+import { crash } from '../../src/core/faults/verbs/crash.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { type Document, loadScenarios } from '../../src/core/scenario/index.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { Draws } from '../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { protocols } from '../../src/protocols/registry.ts';
 
 export interface NewcomerFile {
   readonly name: string;

@@ -1,20 +1,20 @@
 // A valid file works with every command. To try other files, set NEWCOMER_SEED to any word.
 import { expect, it } from 'vitest';
-import { withoutPause } from '../../src/core/runner/turns.js';
-import { losesMessages } from '../../src/core/scenario/loses-messages.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { parseChanges } from '../../src/operations/load/changes.js';
-import { selectScenarios } from '../../src/operations/load/select.js';
-import { reporters } from '../../src/report/reporters/registry.js';
-import { BaseScenario } from '../../src/tools/hunt/generate/base-scenario.js';
-import { survives } from '../../src/tools/hunt/generate/one-off-scenario.js';
-import { probe } from '../../src/tools/hunt/generate/probe.js';
-import { SEEDS_PER_SCENARIO } from '../../src/tools/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../src/tools/hunt/generate/scenario-generator.js';
-import { withoutNamedNemesis } from '../../src/tools/hunt/node/configurations.js';
-import { sized } from '../size.js';
-import { type NewcomerFile, newcomerFile } from './files.js';
-import { EXIT, type Outcome, Session } from './session.js';
+import { withoutPause } from '../../src/core/runner/turns.ts';
+import { losesMessages } from '../../src/core/scenario/loses-messages.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { parseChanges } from '../../src/operations/load/changes.ts';
+import { selectScenarios } from '../../src/operations/load/select.ts';
+import { reporters } from '../../src/report/reporters/registry.ts';
+import { BaseScenario } from '../../src/tools/hunt/generate/base-scenario.ts';
+import { survives } from '../../src/tools/hunt/generate/one-off-scenario.ts';
+import { probe } from '../../src/tools/hunt/generate/probe.ts';
+import { SEEDS_PER_SCENARIO } from '../../src/tools/hunt/generate/result.ts';
+import { ScenarioGenerator } from '../../src/tools/hunt/generate/scenario-generator.ts';
+import { withoutNamedNemesis } from '../../src/tools/hunt/node/configurations.ts';
+import { sized } from '../size.ts';
+import { type NewcomerFile, newcomerFile } from './files.ts';
+import { EXIT, type Outcome, Session } from './session.ts';
 
 const SEED = process.env.NEWCOMER_SEED ?? '1';
 /** Every third file goes through every command, and the others through `run` and a longer hunt. */

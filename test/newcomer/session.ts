@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 
 export const EXIT = { pass: 0, fail: 1, usage: 2, inconclusive: 3 } as const;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { causeOfException } from '../../src/core/base/text/causes.js';
-import { withoutNumbers } from '../../src/core/base/text/without-numbers.js';
-import { drawIndex, randomStream } from '../../src/core/sim/random/random.js';
-import { causeOfEnding } from '../../src/programs/shared/causes.js';
+import { causeOfException } from '../../src/core/base/text/causes.ts';
+import { withoutNumbers } from '../../src/core/base/text/without-numbers.ts';
+import { drawIndex, randomStream } from '../../src/core/sim/random/random.ts';
+import { causeOfEnding } from '../../src/programs/shared/causes.ts';
 
 const exit = (log: string) => causeOfEnding({ text: 'exited with code 1', isExit: true }, log.split('\n'));
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LineSplitter } from '../../src/programs/servers/events/lines.js';
+import { LineSplitter } from '../../src/programs/servers/events/lines.ts';
 
 it('yields the same lines however the writes cut the text', async () => {
   const line = fc.string({ unit: fc.constantFrom('a', '{', 'é', '🙂') });

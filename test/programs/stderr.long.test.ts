@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { formatTimeline } from '../../src/report/counterexample/format-timeline.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { project, scenarioOf } from './async/simulate.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { formatTimeline } from '../../src/report/counterexample/format-timeline.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { project, scenarioOf } from './async/simulate.ts';
 
 /** Answers `init`, runs `then`, and stays idle. */
 const script = (then: string) => `echo '{"idle":null}'

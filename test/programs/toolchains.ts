@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname } from 'node:path';
 import { beforeAll, vi } from 'vitest';
-import { sized } from '../size.js';
+import { sized } from '../size.ts';
 
 function useVariables(variablesOf: () => NodeJS.ProcessEnv): void {
   beforeAll(() => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../src/core/sim/message.js';
-import { Draws } from '../../src/core/sim/random/draws.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { Conversation, Conversations } from '../../src/programs/wire/conversations.js';
-import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
-import { sized } from '../size.js';
+import type { NodeId } from '../../src/core/sim/message.ts';
+import { Draws } from '../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { Conversation, Conversations } from '../../src/programs/wire/conversations.ts';
+import { timelineRows } from '../../src/report/counterexample/format-timeline.ts';
+import { sized } from '../size.ts';
 
 type Side = 'client' | 'server';
 /** What one side sends, and the rows that this must produce. */

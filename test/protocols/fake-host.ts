@@ -1,11 +1,11 @@
-import type { Fields } from '../../src/core/options/fields.js';
-import { defaultOf } from '../../src/core/scenario/fields/leaf.js';
-import { NodeDisk } from '../../src/core/sim/disk/node-disk.js';
-import type { Observation } from '../../src/core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../src/core/sim/message.js';
-import type { Host } from '../../src/core/sim/node.js';
-import { type RandomStream, randomStream } from '../../src/core/sim/random/random.js';
-import { Signatures, type Signed } from '../../src/core/sim/signatures.js';
+import type { Fields } from '../../src/core/options/fields.ts';
+import { defaultOf } from '../../src/core/scenario/fields/leaf.ts';
+import { NodeDisk } from '../../src/core/sim/disk/node-disk.ts';
+import type { Observation } from '../../src/core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../src/core/sim/message.ts';
+import type { Host } from '../../src/core/sim/node.ts';
+import { type RandomStream, randomStream } from '../../src/core/sim/random/random.ts';
+import { Signatures, type Signed } from '../../src/core/sim/signatures.ts';
 
 /** Where a node's effects end up that is driven by hand: one event in, effects out. */
 export class FakeHost implements Host {

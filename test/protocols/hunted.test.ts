@@ -1,7 +1,7 @@
 // Runs of built-in protocols that hunts have found, and that must pass.
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 function resultOf(text: string) {
   const scenario = scenariosOf(text)[0]!;

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Field } from '../../src/core/options/fields.js';
-import { defineProtocol } from '../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { slowestAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/core/scenario/recovery-allowance.js';
-import { optionsFor } from '../../src/core/scenario/server-plans.js';
-import { Node } from '../../src/core/sim/node.js';
-import { constant } from '../../src/core/sim/random/distributions.js';
-import { raft } from '../../src/protocols/consensus/raft/index.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { scenarioOf, scenariosOf } from '../core/runner/scenario-of.js';
+import type { Field } from '../../src/core/options/fields.ts';
+import { defineProtocol } from '../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { slowestAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/core/scenario/recovery-allowance.ts';
+import { optionsFor } from '../../src/core/scenario/server-plans.ts';
+import { Node } from '../../src/core/sim/node.ts';
+import { constant } from '../../src/core/sim/random/distributions.ts';
+import { raft } from '../../src/protocols/consensus/raft/index.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { scenarioOf, scenariosOf } from '../core/runner/scenario-of.ts';
 
 it.each(protocols)('$name reads no undeclared option whose name a derived protocol could use', ({ name, options }) => {
   const scenario = scenariosOf(`scenario: test

@@ -1,9 +1,9 @@
 // `hunt` leaves the options of 0.9.0 at their defaults, so that stored hunts keep their scenarios. These tests draw them.
 import { afterAll, describe, expect, it } from 'vitest';
-import { Draws } from '../../src/core/sim/random/draws.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { library } from '../api/built.js';
-import { sized } from '../size.js';
+import { Draws } from '../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { library } from '../api/built.ts';
+import { sized } from '../size.ts';
 
 const CONFIGURATIONS = sized(1, 20);
 const SEEDS = sized(10, 100);

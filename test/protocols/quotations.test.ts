@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/registry.js';
-import { root } from '../cli/binary.js';
-import { names, sentences } from './quotations.js';
+import { protocols } from '../../src/protocols/registry.ts';
+import { root } from '../cli/binary.ts';
+import { names, sentences } from './quotations.ts';
 
 const plain = (text: string) => text.replace(/[.,:;]$/, '').toLowerCase();
 const known = Object.values(sentences).flat().map(plain);

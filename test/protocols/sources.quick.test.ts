@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 function run(text: string, seed = 1) {
   return runSeed(scenariosOf(`scenario: sources\n${text}`)[0]!, seed).result;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { run } from '../../src/operations/run.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { sampled, sized } from '../size.js';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { run } from '../../src/operations/run.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { sampled, sized } from '../size.ts';
 
 /** The protocol's default durations, multiplied by a factor. */
 function timersOf({ options }: ProtocolDefinition, factor: number): Readonly<Record<string, string>> {

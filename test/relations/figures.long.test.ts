@@ -1,14 +1,14 @@
 // Relations between the figures of a run, which hold however the metrics are implemented.
 import { describe, expect, it } from 'vitest';
-import { defineMetrics, type MeasuredRun, type Sample } from '../../src/core/metrics/metric.js';
-import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/core/metrics/timeline/periods.js';
-import { isAbandoned } from '../../src/core/metrics/timeline/vacancies.js';
-import type { RunResult } from '../../src/core/runner/result.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { sampled, sized } from '../size.js';
-import { type Cell, cells, distantFaultCells, documentOf, lightCells, RATES } from './figures-grid.js';
+import { defineMetrics, type MeasuredRun, type Sample } from '../../src/core/metrics/metric.ts';
+import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/core/metrics/timeline/periods.ts';
+import { isAbandoned } from '../../src/core/metrics/timeline/vacancies.ts';
+import type { RunResult } from '../../src/core/runner/result.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { sampled, sized } from '../size.ts';
+import { type Cell, cells, distantFaultCells, documentOf, lightCells, RATES } from './figures-grid.ts';
 
 /** Set FIRST_SEED to try the relations on other seeds. */
 const SEEDS = Array.from({ length: sized(3, 5) }, (_, index) => Number(process.env.FIRST_SEED ?? 1) + index);

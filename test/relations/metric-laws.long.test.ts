@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type Laws, lawsOf } from '../../src/core/metrics/laws.js';
-import type { Metric } from '../../src/core/metrics/metric.js';
-import { metricsOf } from '../../src/core/metrics/registry.js';
-import { intervalOf, unpairedDifference } from '../../src/core/metrics/statistics/difference.js';
-import type { ScenarioResult } from '../../src/core/runner/result.js';
-import { swept, systems } from './systems.js';
+import { type Laws, lawsOf } from '../../src/core/metrics/laws.ts';
+import type { Metric } from '../../src/core/metrics/metric.ts';
+import { metricsOf } from '../../src/core/metrics/registry.ts';
+import { intervalOf, unpairedDifference } from '../../src/core/metrics/statistics/difference.ts';
+import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import { swept, systems } from './systems.ts';
 
 /** The metrics that obey a law and have samples in all the results. */
 function obeying(law: keyof Laws, ...results: readonly ScenarioResult[]): readonly Metric[] {

@@ -4,12 +4,12 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { version } from '../../src/core/base/version.js';
-import { metricsOf } from '../../src/core/metrics/registry.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { sampled } from '../size.js';
-import { type Cell, cells, documentOf } from './figures-grid.js';
+import { version } from '../../src/core/base/version.ts';
+import { metricsOf } from '../../src/core/metrics/registry.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { sampled } from '../size.ts';
+import { type Cell, cells, documentOf } from './figures-grid.ts';
 
 const directory = join(import.meta.dirname, 'released-figures');
 const RECORDED_CELLS = cells.filter((_, index) => index % 7 === 0);

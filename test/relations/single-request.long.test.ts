@@ -2,12 +2,12 @@
 // therefore be caught with at most one request, unless it needs a second one to do any harm. Paxos and the heartbeat
 // detector have no clients, so `conformance/planted-bugs` already runs them without requests.
 import { describe, expect, it } from 'vitest';
-import type { BugDefinition } from '../../src/core/protocol/definition.js';
-import type { RunResult } from '../../src/core/runner/result.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { galleryOf, load } from '../protocols/conformance/subjects.js';
+import type { BugDefinition } from '../../src/core/protocol/definition.ts';
+import type { RunResult } from '../../src/core/runner/result.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { galleryOf, load } from '../protocols/conformance/subjects.ts';
 
 const SEEDS = 20;
 

@@ -1,9 +1,9 @@
-import type { ScenarioResult } from '../../src/core/runner/result.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { randomStream } from '../../src/core/sim/random/random.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { sized } from '../size.js';
+import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { randomStream } from '../../src/core/sim/random/random.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { sized } from '../size.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

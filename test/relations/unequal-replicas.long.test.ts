@@ -1,10 +1,10 @@
 // Replicas that keep pace with each other hide the conditions that a lagging replica never meets. Here, one node always
 // lags behind a steady load, and the protocol must still fail over and let that node rejoin.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
-import { sampled, sized } from '../size.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
+import { sampled, sized } from '../size.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
 // 3.0.0 changed the rules of liveness, but the reports of 2.0.0 keep their meaning.
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
 
 const directory = join(root, 'test', 'released', 'stored', '2.0.0');
 const cli = (line: string, ...paths: string[]) => splitbrain([...line.split(' '), ...paths], { directory });

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
 
 interface Commands {
   /** The options of each command. */

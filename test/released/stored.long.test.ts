@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withNewName } from '../../src/operations/store/migrations/names.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { withNewName } from '../../src/operations/store/migrations/names.ts';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
 
 const STORED = join(root, 'test', 'released', 'stored');
 const all = readdirSync(STORED, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
 
 const SHORT = 'run: { for: 2s, settle: 2s, seeds: 1..2 }';
 const RAFT = ['protocol: raft', 'nodes: 3', 'clients: { count: 2, rate: 20/s }', SHORT];

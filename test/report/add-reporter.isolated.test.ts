@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.js';
-import { writeCheckReports } from '../../src/cli/commands/check/check-output.js';
-import { parseReporters } from '../../src/cli/output/reporters.js';
-import { Reporting } from '../../src/cli/output/reporting.js';
-import { Stop } from '../../src/operations/workers/pool/stop.js';
-import { plainPainter, type Reporter, reporters } from '../../src/report/index.js';
-import { failed, leaderCrash, passed, runOf } from './fixtures.js';
+import { catalogue } from '../../src/cli/catalogue.ts';
+import { writeCheckReports } from '../../src/cli/commands/check/check-output.ts';
+import { parseReporters } from '../../src/cli/output/reporters.ts';
+import { Reporting } from '../../src/cli/output/reporting.ts';
+import { Stop } from '../../src/operations/workers/pool/stop.ts';
+import { plainPainter, type Reporter, reporters } from '../../src/report/index.ts';
+import { failed, leaderCrash, passed, runOf } from './fixtures.ts';
 
 const tally: Reporter = {
   name: 'tally',

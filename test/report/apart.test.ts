@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { shortenedApart } from '../../src/core/base/text/shorten.js';
+import { shortenedApart } from '../../src/core/base/text/shorten.ts';
 
 it('different long strings stay different when shortened', () => {
   const long = (middle: string) => `${'a'.repeat(100)}${middle}${'b'.repeat(100)}`;

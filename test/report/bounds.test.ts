@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { defaultReport, jsonReport, plainPainter, sampleSentence } from '../../src/report/index.js';
-import { githubReport } from '../../src/report/reporters/github.js';
-import { junitReport } from '../../src/report/reporters/junit.js';
-import { markdownReport } from '../../src/report/reporters/markdown.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { defaultReport, jsonReport, plainPainter, sampleSentence } from '../../src/report/index.ts';
+import { githubReport } from '../../src/report/reporters/github.ts';
+import { junitReport } from '../../src/report/reporters/junit.ts';
+import { markdownReport } from '../../src/report/reporters/markdown.ts';
 
 const SAMPLE_US = 1_000_200;
 

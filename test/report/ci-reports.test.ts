@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../src/core/runner/result.js';
-import { githubReport } from '../../src/report/reporters/github.js';
-import { junitReport } from '../../src/report/reporters/junit.js';
-import { markdownReport } from '../../src/report/reporters/markdown.js';
-import { ndjson } from '../../src/report/reporters/ndjson.js';
-import { expectation, failed, leaderCrash, passed, resultOf, runOf } from './fixtures.js';
+import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import { githubReport } from '../../src/report/reporters/github.ts';
+import { junitReport } from '../../src/report/reporters/junit.ts';
+import { markdownReport } from '../../src/report/reporters/markdown.ts';
+import { ndjson } from '../../src/report/reporters/ndjson.ts';
+import { expectation, failed, leaderCrash, passed, resultOf, runOf } from './fixtures.ts';
 
 const nasty = '<b> & "quotes" | `ticks` 100% a:b,c\u0007\ud800\nsecond line';
 const hostile: ScenarioResult = resultOf([runOf(1)], {

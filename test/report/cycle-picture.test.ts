@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ExplainedEdge } from '../../src/core/checkers/transactions/index.js';
-import { plainPainter } from '../../src/report/index.js';
-import { cyclePicture } from '../../src/tools/check/report/transactions/cycle-picture.js';
+import type { ExplainedEdge } from '../../src/core/checkers/transactions/index.ts';
+import { plainPainter } from '../../src/report/index.ts';
+import { cyclePicture } from '../../src/tools/check/report/transactions/cycle-picture.ts';
 
 const edge = (from: number, to: number, kind: ExplainedEdge['kind'], key: string | null): ExplainedEdge => {
   return { from: `T${from}`, to: `T${to}`, kind, key, why: '' };

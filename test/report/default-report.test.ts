@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.js';
-import { chalkPainter, defaultReport, diagnose, type FailureDetail, plainPainter } from '../../src/report/index.js';
-import { widthOf } from '../../src/report/terminal/text.js';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import { chalkPainter, defaultReport, diagnose, type FailureDetail, plainPainter } from '../../src/report/index.ts';
+import { widthOf } from '../../src/report/terminal/text.ts';
 import {
   expectation,
   failed,
@@ -14,7 +14,7 @@ import {
   seeds,
   twoLeaders,
   twoLeadersTrace,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const report = (results: readonly ScenarioResult[], columns: number, more: object = {}) => {
   return `\n${defaultReport(results, { painter: plainPainter, columns, ...more })}\n`;

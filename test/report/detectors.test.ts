@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { waitsOf } from '../../src/report/diagnosis/waits.js';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { waitsOf } from '../../src/report/diagnosis/waits.ts';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 it('the recovery phases of a detector end at detection', () => {
   const [scenario] = scenariosOf(

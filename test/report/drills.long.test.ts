@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
 
 const SMALL = 'clients: { count: 2, rate: 5/s }\nrun: { seeds: 2 }';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
 
 it('names each check once if the run ends at a step that does not apply', () => {
   const text = '{ scenario: a, protocol: two-phase-commit, steps: [deliver coordinator1 participant1 Prepare] }';

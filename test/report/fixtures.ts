@@ -1,8 +1,8 @@
-import type { Unit } from '../../src/core/metrics/statistics/statistics.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import { rules } from '../../src/core/runner/diagnostics/registry.js';
-import { RuleSet } from '../../src/core/runner/diagnostics/rule-set.js';
-import { sweepTotalsOf } from '../../src/core/runner/diagnostics/totals.js';
+import type { Unit } from '../../src/core/metrics/statistics/statistics.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { rules } from '../../src/core/runner/diagnostics/registry.ts';
+import { RuleSet } from '../../src/core/runner/diagnostics/rule-set.ts';
+import { sweepTotalsOf } from '../../src/core/runner/diagnostics/totals.ts';
 import type {
   ExpectationResult,
   RunResult,
@@ -10,11 +10,11 @@ import type {
   Sample,
   ScenarioResult,
   TraceRow,
-} from '../../src/core/runner/result.js';
-import { Evidence } from '../../src/core/runner/sweep/evidence.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import type { Distribution } from '../../src/core/sim/random/distribution.js';
-import { statisticsOf } from '../core/metrics/one-by-one.js';
+} from '../../src/core/runner/result.ts';
+import { Evidence } from '../../src/core/runner/sweep/evidence.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import type { Distribution } from '../../src/core/sim/random/distribution.ts';
+import { statisticsOf } from '../core/metrics/one-by-one.ts';
 
 const constant = (value: number): Distribution => ({
   name: 'constant',

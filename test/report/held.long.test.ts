@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
 
 const SHORT = 'run: { for: 1500ms, settle: 2s, seeds: 1..2 }';
 const CLIENTS = 'clients: { count: 2, rate: 10/s }';

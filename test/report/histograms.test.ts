@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { histogramOf } from '../../src/core/metrics/statistics/histogram.js';
-import { SampleCounts } from '../../src/core/metrics/statistics/sample-counts.js';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
-import * as oneByOne from '../core/metrics/one-by-one.js';
-import { failed, passed, resultOf, runOf } from './fixtures.js';
+import { histogramOf } from '../../src/core/metrics/statistics/histogram.ts';
+import { SampleCounts } from '../../src/core/metrics/statistics/sample-counts.ts';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
+import * as oneByOne from '../core/metrics/one-by-one.ts';
+import { failed, passed, resultOf, runOf } from './fixtures.ts';
 
 const verbose = { painter: plainPainter, columns: 80, verbose: true };
 

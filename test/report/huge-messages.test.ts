@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { shortenedMessage } from '../../src/core/base/text/shorten.js';
-import { stackWithinRun } from '../../src/core/runner/stack.js';
-import { formatTimeline } from '../../src/report/counterexample/format-timeline.js';
-import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.js';
-import { githubReport } from '../../src/report/reporters/github.js';
-import { failed, resultOf, runOf } from './fixtures.js';
+import { shortenedMessage } from '../../src/core/base/text/shorten.ts';
+import { stackWithinRun } from '../../src/core/runner/stack.ts';
+import { formatTimeline } from '../../src/report/counterexample/format-timeline.ts';
+import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.ts';
+import { githubReport } from '../../src/report/reporters/github.ts';
+import { failed, resultOf, runOf } from './fixtures.ts';
 
 function throwing(message: string) {
   const thrown = { ...failed.evidence.firstFailure!.violation, property: 'exception', message };

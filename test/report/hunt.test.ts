@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { hasSameSettings, isSameSystem, signatureOf } from '../../src/operations/store/corpus/signature.js';
-import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
-import { plainPainter } from '../../src/report/painter.js';
-import type { Shrunk } from '../../src/report/results/shrinking.js';
-import type { HuntResult } from '../../src/tools/hunt/generate/result.js';
-import { HuntTally } from '../../src/tools/hunt/generate/tally.js';
-import { huntText } from '../../src/tools/hunt/report.js';
-import { leaderCrash, runOf, twoLeaders } from './fixtures.js';
+import { hasSameSettings, isSameSystem, signatureOf } from '../../src/operations/store/corpus/signature.ts';
+import { shrunkComment } from '../../src/report/counterexample/shrunk.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import type { Shrunk } from '../../src/report/results/shrinking.ts';
+import type { HuntResult } from '../../src/tools/hunt/generate/result.ts';
+import { HuntTally } from '../../src/tools/hunt/generate/tally.ts';
+import { huntText } from '../../src/tools/hunt/report.ts';
+import { leaderCrash, runOf, twoLeaders } from './fixtures.ts';
 
 describe('the report of a hunt', () => {
   it('advises a longer client timeout only if the user set the timeout', () => {

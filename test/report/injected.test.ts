@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 function report(faults: string, seeds: number, verbose: boolean): string {
   const scenario = scenarioOf(`nodes: 3\nrun: { for: 3s, settle: 1s }\n${faults}expect: { always: all }\n`);

@@ -1,6 +1,6 @@
 // Two restarts can count as one outage. The report must say so, but must not explain away a real outage.
 import { describe, expect, it } from 'vitest';
-import { swept } from './swept.js';
+import { swept } from './swept.ts';
 
 const ROLLOUT = '{ at: 2s, deploy: all, every: 3s, down: 500ms, for: forever }';
 const SEED_WITH_RARE_READS = 14;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import schema from '../../schema/report.json' with { type: 'json' };
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.js';
-import { CHECK_KINDS } from '../../src/core/verdicts/unchecked.js';
-import { jsonReport, reportDocument } from '../../src/report/index.js';
-import { jsonReportChunks } from '../../src/report/reporters/json.js';
-import { failed, leaderCrash, passed, resultOf, runOf } from './fixtures.js';
-import { violations } from './schema-check.js';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import { CHECK_KINDS } from '../../src/core/verdicts/unchecked.ts';
+import { jsonReport, reportDocument } from '../../src/report/index.ts';
+import { jsonReportChunks } from '../../src/report/reporters/json.ts';
+import { failed, leaderCrash, passed, resultOf, runOf } from './fixtures.ts';
+import { violations } from './schema-check.ts';
 
 const options = { version: '1.2.3' };
 const parse = (results: readonly ScenarioResult[]) => JSON.parse(jsonReport(results, options));

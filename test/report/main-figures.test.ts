@@ -1,14 +1,14 @@
 // Every reporter shows the same main figures, under the same names.
 import { describe, expect, it } from 'vitest';
-import { mainColumnsOf } from '../../src/report/main-figures.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { csv } from '../../src/report/reporters/csv.js';
-import { junitReport } from '../../src/report/reporters/junit.js';
-import { markdownReport } from '../../src/report/reporters/markdown.js';
-import type { ReportContext } from '../../src/report/reporters/reporter.js';
-import { summaryTable } from '../../src/report/terminal/summary.js';
-import { compareVariants } from '../../src/report/variants/comparison.js';
-import { swept } from './swept.js';
+import { mainColumnsOf } from '../../src/report/main-figures.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { csv } from '../../src/report/reporters/csv.ts';
+import { junitReport } from '../../src/report/reporters/junit.ts';
+import { markdownReport } from '../../src/report/reporters/markdown.ts';
+import type { ReportContext } from '../../src/report/reporters/reporter.ts';
+import { summaryTable } from '../../src/report/terminal/summary.ts';
+import { compareVariants } from '../../src/report/variants/comparison.ts';
+import { swept } from './swept.ts';
 
 const CLIENTS = 'clients: { count: 2, rate: 10/s }';
 const crashOf = (protocol: string, fault: string, more = '') =>

@@ -1,6 +1,6 @@
 // A report names a cause only if it explains most of the outage.
 import { describe, expect, it } from 'vitest';
-import { swept } from './swept.js';
+import { swept } from './swept.ts';
 
 const withCrash = (crash: string, before = '') =>
   swept(`protocol: two-phase-commit

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOutage, RunResult } from '../../src/core/runner/result.js';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { swept } from '../relations/systems.js';
-import { resultOf, runOf } from './fixtures.js';
+import type { ClientOutage, RunResult } from '../../src/core/runner/result.ts';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
+import { swept } from '../relations/systems.ts';
+import { resultOf, runOf } from './fixtures.ts';
 
 const outage = (client: string | null, seconds: number, goesOn = false): ClientOutage => {
   return {

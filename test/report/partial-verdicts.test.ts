@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { github } from '../../src/report/reporters/github.js';
-import { json } from '../../src/report/reporters/json.js';
-import { junit } from '../../src/report/reporters/junit.js';
-import { markdown } from '../../src/report/reporters/markdown.js';
-import { ndjson } from '../../src/report/reporters/ndjson.js';
-import type { Reporter } from '../../src/report/reporters/reporter.js';
-import { scenarioOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { github } from '../../src/report/reporters/github.ts';
+import { json } from '../../src/report/reporters/json.ts';
+import { junit } from '../../src/report/reporters/junit.ts';
+import { markdown } from '../../src/report/reporters/markdown.ts';
+import { ndjson } from '../../src/report/reporters/ndjson.ts';
+import type { Reporter } from '../../src/report/reporters/reporter.ts';
+import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 function oneSeed(bound: string) {
   const scenario = scenarioOf(

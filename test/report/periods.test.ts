@@ -1,10 +1,10 @@
 // What reports say about the periods behind their figures, and about periods that the end of a run cuts short.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { defaultReport, formatTimeline, jsonReport, plainPainter } from '../../src/report/index.js';
-import { shownPeriodsOf } from '../../src/report/measured-periods.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { defaultReport, formatTimeline, jsonReport, plainPainter } from '../../src/report/index.ts';
+import { shownPeriodsOf } from '../../src/report/measured-periods.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 const layout = { painter: plainPainter, columns: 200 };
 

@@ -1,9 +1,9 @@
 // What the default report of a passing scenario tells the users of each main protocol.
 import { describe, expect, it } from 'vitest';
-import { extremesOf } from '../../src/report/page/extremes.js';
-import { figuresPage } from '../../src/report/page/figures-page.js';
-import { comparedFiguresOf } from '../../src/report/variants/compared-figures.js';
-import { swept } from './swept.js';
+import { extremesOf } from '../../src/report/page/extremes.ts';
+import { figuresPage } from '../../src/report/page/figures-page.ts';
+import { comparedFiguresOf } from '../../src/report/variants/compared-figures.ts';
+import { swept } from './swept.ts';
 
 const raft = 'protocol: raft\nnodes: 3\nrun: { for: 5s, settle: 2s }';
 const clients = 'clients: { count: 3, rate: 5/s }';

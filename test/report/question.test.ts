@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { defaultReport, plainPainter } from '../../src/report/index.js';
-import { sweepsOf } from './sweeps.js';
+import { defaultReport, plainPainter } from '../../src/report/index.ts';
+import { sweepsOf } from './sweeps.ts';
 
 const STATES = {
   protocol: 'paxos',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { narrate } from '../../src/report/counterexample/narrate.js';
+import { narrate } from '../../src/report/counterexample/narrate.ts';
 
 const ballot = { round: 9, node: 0, name: '(9, n1)' };
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { defaultReport } from '../../src/report/terminal/default-report.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { defaultReport } from '../../src/report/terminal/default-report.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 it('prints a remark once, below the names of all variants that have it', () => {
   const text = `scenario: a

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swept } from './swept.js';
+import { swept } from './swept.ts';
 
 const BRIEF = '{ at: 1s, crash: n1, for: 200ms }';
 const LASTING = '{ at: 2500ms, crash: n3, for: forever }';

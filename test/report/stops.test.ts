@@ -1,12 +1,12 @@
 // What a report says about stops that do not fail, and about checks that a list has left out.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { defaultReport } from '../../src/report/terminal/default-report.js';
-import { damagedStore } from '../core/runner/extra-time/damaged-store.js';
-import { scenarioOf, scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { defaultReport } from '../../src/report/terminal/default-report.ts';
+import { damagedStore } from '../core/runner/extra-time/damaged-store.ts';
+import { scenarioOf, scenariosOf } from '../core/runner/scenario-of.ts';
 
 function sweepOf(scenario: Scenario, denyWarnings = false) {
   const sweep = new Sweep(scenario, { seedsArePartial: false, denyWarnings });

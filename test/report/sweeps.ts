@@ -1,7 +1,7 @@
-import type { ScenarioResult } from '../../src/core/runner/result.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 /** Runs the seeds of each variant of a scenario in this process. */
 export function sweepsOf(fields: object): readonly ScenarioResult[] {

@@ -1,8 +1,8 @@
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { defaultReport } from '../../src/report/terminal/default-report.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { defaultReport } from '../../src/report/terminal/default-report.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 /** Runs some seeds of a scenario that has no name yet. Returns the result with its runs and its unwrapped reports. */
 export function swept(text: string, seeds: readonly number[] = [1]) {

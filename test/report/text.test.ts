@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { harmless, jsonText, visibleLines } from '../../src/core/base/text/display.js';
-import type { RunResult } from '../../src/core/runner/result.js';
-import { FaultFreeResponses } from '../../src/core/runner/sweep/fault-free-responses.js';
+import { harmless, jsonText, visibleLines } from '../../src/core/base/text/display.ts';
+import type { RunResult } from '../../src/core/runner/result.ts';
+import { FaultFreeResponses } from '../../src/core/runner/sweep/fault-free-responses.ts';
 import {
   cut,
   cutAtWord,
@@ -15,8 +15,8 @@ import {
   stack,
   widthOf,
   wrap,
-} from '../../src/report/terminal/text.js';
-import { runOf } from './fixtures.js';
+} from '../../src/report/terminal/text.ts';
+import { runOf } from './fixtures.ts';
 
 function gapOf(runs: readonly RunResult[]): number | null {
   const calm = new FaultFreeResponses();

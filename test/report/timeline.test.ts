@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../src/core/runner/result.js';
-import { Evidence } from '../../src/core/runner/sweep/evidence.js';
-import { statesTable } from '../../src/report/counterexample/states.js';
-import { formatTimeline, narrate, plainPainter, quoted, reproduceCommand } from '../../src/report/index.js';
-import { widthOf } from '../../src/report/terminal/text.js';
-import { leaderCrash, twoLeaders, twoLeadersTrace } from './fixtures.js';
+import type { TraceRow } from '../../src/core/runner/result.ts';
+import { Evidence } from '../../src/core/runner/sweep/evidence.ts';
+import { statesTable } from '../../src/report/counterexample/states.ts';
+import { formatTimeline, narrate, plainPainter, quoted, reproduceCommand } from '../../src/report/index.ts';
+import { widthOf } from '../../src/report/terminal/text.ts';
+import { leaderCrash, twoLeaders, twoLeadersTrace } from './fixtures.ts';
 
 const options = { painter: plainPainter, columns: 80, leaderRole: 'leader' };
 const told = (more: object = {}, rows = twoLeadersTrace) => formatTimeline(rows, { ...options, ...more });

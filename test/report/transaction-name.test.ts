@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { transactionName } from '../../src/core/base/text/transaction-name.js';
-import { saysSo } from '../../src/tools/lessons/witness.js';
+import { transactionName } from '../../src/core/base/text/transaction-name.ts';
+import { saysSo } from '../../src/tools/lessons/witness.ts';
 
 it.each([
   ['0.1.1', 'T1'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type TrendPoint, trendTable } from '../../src/report/terminal/trend.js';
+import { type TrendPoint, trendTable } from '../../src/report/terminal/trend.ts';
 
 const point = (label: string, p99: number | null): TrendPoint => ({
   label,

@@ -1,15 +1,15 @@
 // A report claims only what its runs show.
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.js';
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { Sweep } from '../../src/core/runner/sweep/sweep.js';
-import { codeWarning, withFacts } from '../../src/core/runner/verdict/seed-facts.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { plainPainter } from '../../src/report/painter.js';
-import { defaultReport } from '../../src/report/terminal/default-report.js';
-import { scenariosOf } from '../core/runner/scenario-of.js';
+import { catalogue } from '../../src/cli/catalogue.ts';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
+import { codeWarning, withFacts } from '../../src/core/runner/verdict/seed-facts.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { plainPainter } from '../../src/report/painter.ts';
+import { defaultReport } from '../../src/report/terminal/default-report.ts';
+import { scenariosOf } from '../core/runner/scenario-of.ts';
 
 const load = (...lines: readonly string[]) => scenariosOf(['scenario: claims', ...lines].join('\n'));
 const runsOf = (scenario: Scenario, seeds: readonly number[]) => seeds.map((seed) => runSeed(scenario, seed).result);

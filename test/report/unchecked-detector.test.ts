@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swept } from './swept.js';
+import { swept } from './swept.ts';
 
 it.each([
   ['1s', '0%', ['strong-completeness']],

@@ -1,6 +1,6 @@
 // Advice appears only if following it can change the result.
 import { describe, expect, it } from 'vitest';
-import { swept } from './swept.js';
+import { swept } from './swept.ts';
 
 describe('the advice to run more seeds', () => {
   const reportOf = (metrics: string) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { valueInWords } from '../../src/report/counterexample/states.js';
-import { formatTimeline, plainPainter } from '../../src/report/index.js';
+import { valueInWords } from '../../src/report/counterexample/states.ts';
+import { formatTimeline, plainPainter } from '../../src/report/index.ts';
 
 const objects = Array.from({ length: 50 }, (_, index) => [`x${index}`, `${index};${index + 1};`]);
 const snapshot = {

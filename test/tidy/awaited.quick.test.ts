@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineAt } from './source.js';
+import { lineAt } from './source.ts';
 
 const TESTS = join(import.meta.dirname, '..');
 const UNAWAITED = /(?<!await )\bfc\.(assert|check|sample|statistics)\(/g;

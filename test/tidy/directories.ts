@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path/posix';
-import { adviseFeature, adviseLayer } from './features.js';
-import { advisePrograms } from './programs.js';
-import { blank, directoryOf, type Finding, importsOf, lineAt, type Source } from './source.js';
+import { adviseFeature, adviseLayer } from './features.ts';
+import { advisePrograms } from './programs.ts';
+import { blank, directoryOf, type Finding, importsOf, lineAt, type Source } from './source.ts';
 
 /** The imports that a directory may use. Directories in `types` may be imported only with `import type`. */
 interface Permissions {

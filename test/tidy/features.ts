@@ -1,4 +1,4 @@
-import { layerOf } from './source.js';
+import { layerOf } from './source.ts';
 
 /** The features on which another feature builds. */
 const featureBases: Readonly<Record<string, readonly string[]>> = {

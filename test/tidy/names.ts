@@ -1,4 +1,4 @@
-import { blank, type Finding, lineAt, type Source } from './source.js';
+import { blank, type Finding, lineAt, type Source } from './source.ts';
 
 /** A family of definitions. Each has its own file, and other files import it or query its traits. */
 export interface Vocabulary {

@@ -1,4 +1,4 @@
-import { blank, type Finding, lineAt, type Source } from './source.js';
+import { blank, type Finding, lineAt, type Source } from './source.ts';
 
 /** The files that read source files, users' commands or the output of other programs. */
 const READERS: readonly string[] = [

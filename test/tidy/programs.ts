@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path/posix';
-import { directoryOf, type Finding, importsOf, layerOf, type Source } from './source.js';
+import { directoryOf, type Finding, importsOf, layerOf, type Source } from './source.ts';
 
 /** What a folder of `programs/` may import, besides itself. Its sibling folders are written as `programs/NAME`. */
 interface Layer {

@@ -1,4 +1,4 @@
-import { blank, type Finding, lineAt, type Source } from './source.js';
+import { blank, type Finding, lineAt, type Source } from './source.ts';
 
 /** The files that write the formats of other programs, which must not follow splitbrain's. */
 const FOREIGN_FORMATS: readonly string[] = [

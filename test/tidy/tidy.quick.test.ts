@@ -2,18 +2,18 @@
 
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { version } from '../../src/core/base/version.js';
-import { livenessProperties } from '../../src/core/checkers/liveness/registry.js';
-import { metricsOf } from '../../src/core/metrics/registry.js';
-import { reporters } from '../../src/report/index.js';
-import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.js';
-import { checkImports, checkPluginKinds, isBelow, table } from './directories.js';
-import { checkNames, type Vocabulary } from './names.js';
-import { checkPhrases } from './phrases.js';
-import { checkProgramEntries, ENTRIES, loadedWith } from './programs.js';
-import { checkQuantities } from './quantities.js';
-import { blank, directoryOf, type Finding, formatFindings, readSources, type Source } from './source.js';
-import { checkVerbs } from './verbs.js';
+import { version } from '../../src/core/base/version.ts';
+import { livenessProperties } from '../../src/core/checkers/liveness/registry.ts';
+import { metricsOf } from '../../src/core/metrics/registry.ts';
+import { reporters } from '../../src/report/index.ts';
+import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.ts';
+import { checkImports, checkPluginKinds, isBelow, table } from './directories.ts';
+import { checkNames, type Vocabulary } from './names.ts';
+import { checkPhrases } from './phrases.ts';
+import { checkProgramEntries, ENTRIES, loadedWith } from './programs.ts';
+import { checkQuantities } from './quantities.ts';
+import { blank, directoryOf, type Finding, formatFindings, readSources, type Source } from './source.ts';
+import { checkVerbs } from './verbs.ts';
 
 type Rule = (source: Source) => readonly Finding[];
 
@@ -312,7 +312,7 @@ describe('the entries of programs/', () => {
     ['src/cli/a.ts', "import { withPlugins } from '../programs/plugins/index.js';"],
     ['src/operations/workers/jobs/a.ts', "import type { Storage } from '../programs/os/fs/storage.js';"],
     ['src/platform/a.ts', "const host = await import('../programs/async/node/load.js');"],
-    ['web/player/a.tsx', "export { textOf } from '../../src/programs/os/data.js';"],
+    ['web/player/a.tsx', "export { textOf } from '../../src/programs/os/data.ts';"],
     ['src/programs/os/a.ts', "import { READY } from '../index.js';"],
   ])('forbid %s: %s', (path, text) => {
     expect(lines(checkProgramEntries, path, text)).toEqual([1]);
@@ -321,7 +321,7 @@ describe('the entries of programs/', () => {
   it.each([
     ['src/cli/a.ts', "import { READY } from '../programs/index.js';"],
     ['src/platform/a.ts', "import { programsOf } from '../programs/node.js';"],
-    ['web/player/a.tsx', "import type { Storage } from '../../src/programs/index.js';"],
+    ['web/player/a.tsx', "import type { Storage } from '../../src/programs/index.ts';"],
     ['src/programs/wasm/a.ts', "import { programs } from '../external/index.js';"],
     ['src/operations/workers/jobs/a.ts', "import { FileWatch } from './programs/exports.js';"],
   ])('allow %s: %s', (path, text) => {

@@ -1,6 +1,6 @@
-import { faults } from '../../src/core/faults/registry.js';
-import { isPluginCode } from './programs.js';
-import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
+import { faults } from '../../src/core/faults/registry.ts';
+import { isPluginCode } from './programs.ts';
+import { blank, directoryOf, type Finding, lineAt, type Source } from './source.ts';
 
 /** The files that describe observations of nodes. */
 const observations = [

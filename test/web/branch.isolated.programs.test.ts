@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { FIGURE_8, FIGURE_8_COMMANDS } from '../tools/explore/figure-8.js';
-import { accessibilityProblems } from './audit.js';
-import { missing, visit } from './browser.js';
-import { button, downloaded, press, settled } from './controls.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { FIGURE_8, FIGURE_8_COMMANDS } from '../tools/explore/figure-8.ts';
+import { accessibilityProblems } from './audit.ts';
+import { missing, visit } from './browser.ts';
+import { button, downloaded, press, settled } from './controls.ts';
 
 function pageOf(scenario: string, ...flags: string[]): string {
   const directory = temporaryDirectory();

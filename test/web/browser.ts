@@ -3,8 +3,8 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, onTestFinished } from 'vitest';
-import { HANG_MS } from '../ci/hang.js';
-import { textRecorder } from './audit.js';
+import { HANG_MS } from '../ci/hang.ts';
+import { textRecorder } from './audit.ts';
 
 /** Chrome's default install locations, for systems on which it is not in the PATH. */
 const usual = [

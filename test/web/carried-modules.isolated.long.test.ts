@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { carriedModules } from '../../src/operations/load/page-modules.js';
-import { temporaryDirectory } from '../cli/binary.js';
+import { carriedModules } from '../../src/operations/load/page-modules.ts';
+import { temporaryDirectory } from '../cli/binary.ts';
 
 function carried(files: Readonly<Record<string, string>>) {
   const directory = temporaryDirectory();

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { temporaryDirectory } from '../cli/binary.js';
+import { temporaryDirectory } from '../cli/binary.ts';
 
 export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import { eventsOf } from '../../src/tools/explore/interactive/steps-of-session.js';
-import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sampled, sized } from '../size.js';
-import { missing, visit } from './browser.js';
-import { button, copied, downloaded, press, settled } from './controls.js';
+import { eventsOf } from '../../src/tools/explore/interactive/steps-of-session.ts';
+import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { sampled, sized } from '../size.ts';
+import { missing, visit } from './browser.ts';
+import { button, copied, downloaded, press, settled } from './controls.ts';
 
 /** Each protocol, and the server that the manual says to click. */
 const FIRST_PAGES = [

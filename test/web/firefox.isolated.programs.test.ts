@@ -3,8 +3,8 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { firefox } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { copied } from './controls.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { copied } from './controls.ts';
 
 const executablePath = (process.env.PATH ?? '')
   .split(delimiter)

@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sized } from '../size.js';
-import { layoutProblems } from './audit.js';
-import { missing, visit } from './browser.js';
-import { copied } from './controls.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { sized } from '../size.ts';
+import { layoutProblems } from './audit.ts';
+import { missing, visit } from './browser.ts';
+import { copied } from './controls.ts';
 
 const PRESSES = 10;
 const LAST_SENTENCE = 'No further decisions in sight';

@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { GUTTER } from '../../web/histories/layout.js';
-import { directoryWith, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { accessibilityProblems, canvasText } from './audit.js';
-import { missing, visit } from './browser.js';
+import { GUTTER } from '../../web/histories/layout.ts';
+import { directoryWith, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { accessibilityProblems, canvasText } from './audit.ts';
+import { missing, visit } from './browser.ts';
 
 const call = (process: number, f: string, value: string, answer = value) =>
   `{:process ${process}, :type :invoke, :f :${f}, :value ${value}}\n{:process ${process}, :type :ok, :f :${f}, :value ${answer}}\n`;

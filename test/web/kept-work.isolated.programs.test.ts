@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sized } from '../size.js';
-import { layoutProblems } from './audit.js';
-import { missing, visit } from './browser.js';
-import { button, copied, HOLD_FIRST_RUN, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { sized } from '../size.ts';
+import { layoutProblems } from './audit.ts';
+import { missing, visit } from './browser.ts';
+import { button, copied, HOLD_FIRST_RUN, IGNORE_NEXT_ACTION, press, settled } from './controls.ts';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
 beforeAll(() => {

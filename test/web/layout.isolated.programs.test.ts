@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { pageOf } from '../../src/report/page/opening.js';
-import { orderOf } from '../../web/player/order.js';
-import { passing, root, splitbrain } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { pageOf } from '../../src/report/page/opening.ts';
+import { orderOf } from '../../web/player/order.ts';
+import { passing, root, splitbrain } from '../cli/binary.ts';
+import { sized } from '../size.ts';
 import {
   accessibilityProblems,
   canvasText,
@@ -14,8 +14,8 @@ import {
   layoutProblems,
   legibilityProblems,
   problemsAtEachDecision,
-} from './audit.js';
-import { missing, visit } from './browser.js';
+} from './audit.ts';
+import { missing, visit } from './browser.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-layout-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sampled } from '../size.js';
-import { missing, secondTab, visit } from './browser.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { sampled } from '../size.ts';
+import { missing, secondTab, visit } from './browser.ts';
 
 describe.skipIf(missing !== null)('a lesson in a page', () => {
   it('hides the future until the student has answered, and grades an exercise', async () => {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../src/core/runner/run.js';
-import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { demonstrationOf } from '../../src/operations/load/demonstration.js';
-import { recordingOf } from '../../src/operations/store/formats/recording.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { orderOf } from '../../web/player/order.js';
-import { record } from '../../web/simulation/record.js';
-import { unpackRecording } from '../../web/simulation/recorded.js';
-import { steer } from '../../web/simulation/steer.js';
-import { outcomeOfSweep } from '../../web/simulation/sweep.js';
-import { sampled } from '../size.js';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { demonstrationOf } from '../../src/operations/load/demonstration.ts';
+import { recordingOf } from '../../src/operations/store/formats/recording.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { orderOf } from '../../web/player/order.ts';
+import { record } from '../../web/simulation/record.ts';
+import { unpackRecording } from '../../web/simulation/recorded.ts';
+import { steer } from '../../web/simulation/steer.ts';
+import { outcomeOfSweep } from '../../web/simulation/sweep.ts';
+import { sampled } from '../size.ts';
 
 const textOf = (rest: string) => `{ scenario: a, nodes: 3, run: { for: 500ms, settle: 500ms, seed: 1 }, ${rest} }`;
 

@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { gradeOf, solution } from '../tools/labs/submissions.js';
-import { canvasText, clusterText } from './audit.js';
-import { missing, visit } from './browser.js';
+import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { gradeOf, solution } from '../tools/labs/submissions.ts';
+import { canvasText, clusterText } from './audit.ts';
+import { missing, visit } from './browser.ts';
 
 if (missing !== null) console.warn(missing);
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pack, unpack } from '../../web/playground/packed.js';
-import { aboutField, choicesAt, placeIn, type Schema } from '../../web/playground/schema.js';
-import { sized } from '../size.js';
+import { pack, unpack } from '../../web/playground/packed.ts';
+import { aboutField, choicesAt, placeIn, type Schema } from '../../web/playground/schema.ts';
+import { sized } from '../size.ts';
 
 const schema = JSON.parse(readFileSync(new URL('../../schema/scenario.json', import.meta.url), 'utf8')) as Schema;
 

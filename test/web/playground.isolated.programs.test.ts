@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { accessibilityProblems } from './audit.js';
-import { missing, secondTab, visit } from './browser.js';
-import { copied, HOLD_FIRST_RUN, IGNORE_NEXT_BRANCH, untilIgnored } from './controls.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { accessibilityProblems } from './audit.ts';
+import { missing, secondTab, visit } from './browser.ts';
+import { copied, HOLD_FIRST_RUN, IGNORE_NEXT_BRANCH, untilIgnored } from './controls.ts';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-playground-'));
 beforeAll(() => {

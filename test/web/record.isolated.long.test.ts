@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { defineProtocol, Node } from '../../src/api/index.js';
-import { runSeed } from '../../src/core/runner/run.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import type { Animation } from '../../web/animation.js';
-import { record } from '../../web/simulation/record.js';
+import { defineProtocol, Node } from '../../src/api/index.ts';
+import { runSeed } from '../../src/core/runner/run.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import type { Animation } from '../../web/animation.ts';
+import { record } from '../../web/simulation/record.ts';
 
 const text = `scenario: watched
 protocol: raft

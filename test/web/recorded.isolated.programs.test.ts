@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { missing, visit } from './browser.js';
+import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { missing, visit } from './browser.ts';
 
 async function copiedLink(page: Page): Promise<string> {
   await page.evaluate('navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }');

@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../cli/binary.js';
-import { accessibilityProblems } from './audit.js';
-import { missing, visit } from './browser.js';
-import { button, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
+import { directoryWith, splitbrain } from '../cli/binary.ts';
+import { accessibilityProblems } from './audit.ts';
+import { missing, visit } from './browser.ts';
+import { button, IGNORE_NEXT_ACTION, press, settled } from './controls.ts';
 
 const VARIANTS = `scenario: small
 protocol: raft

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
-import { eventsOf } from '../../src/tools/explore/interactive/steps-of-session.js';
-import { requestUpTo } from '../../web/branch/request.js';
-import type { Branch, Steered, TracePoint } from '../../web/branch/steered.js';
-import { orderOf } from '../../web/player/order.js';
-import { type Recorded, record } from '../../web/simulation/record.js';
-import { steer } from '../../web/simulation/steer.js';
-import { recorded, scenariosOf } from '../core/runner/scenario-of.js';
-import { sized } from '../size.js';
+import { eventsOf } from '../../src/tools/explore/interactive/steps-of-session.ts';
+import { requestUpTo } from '../../web/branch/request.ts';
+import type { Branch, Steered, TracePoint } from '../../web/branch/steered.ts';
+import { orderOf } from '../../web/player/order.ts';
+import { type Recorded, record } from '../../web/simulation/record.ts';
+import { steer } from '../../web/simulation/steer.ts';
+import { recorded, scenariosOf } from '../core/runner/scenario-of.ts';
+import { sized } from '../size.ts';
 
 const FIRST_PAGES = ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
 const SESSIONS = sized(4, 150);

@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { missing, visit } from './browser.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.ts';
+import { missing, visit } from './browser.ts';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-site-'));
 beforeAll(() => {

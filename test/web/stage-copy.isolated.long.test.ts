@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { copyOfStage } from '../../web/editor/stage-copy.js';
-import { orderOf } from '../../web/player/order.js';
-import { answer } from '../../web/simulation/answer.js';
-import { record } from '../../web/simulation/record.js';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { copyOfStage } from '../../web/editor/stage-copy.ts';
+import { orderOf } from '../../web/player/order.ts';
+import { answer } from '../../web/simulation/answer.ts';
+import { record } from '../../web/simulation/record.ts';
 
 const MOMENTS = 12;
 const registry = defaultRegistry();

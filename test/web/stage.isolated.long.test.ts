@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { instant } from '../../src/core/base/text/quantities.js';
-import { loadScenarios } from '../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../src/operations/default-registry.js';
-import { type Animation, captionAfter, countUpTo, valueAt } from '../../web/animation.js';
-import { middleOfLink } from '../../web/cluster/curves.js';
-import { leadershipOf, sideInWords } from '../../web/cluster/headlines.js';
-import { flightsAt } from '../../web/cluster/in-flight.js';
-import { sidesAt, troubledLinks } from '../../web/cluster/sides.js';
-import { decisionsOf, momentOfLink } from '../../web/player/decisions.js';
-import { knowsWelcomingMoment, welcomingMoment } from '../../web/player/first-moment.js';
-import { orderOf } from '../../web/player/order.js';
-import { logLegendOf } from '../../web/player/pictures/legend.js';
-import { record } from '../../web/simulation/record.js';
-import { steer } from '../../web/simulation/steer.js';
-import { Facts, linksOf } from '../report/narration/facts.js';
-import { sized } from '../size.js';
+import { instant } from '../../src/core/base/text/quantities.ts';
+import { loadScenarios } from '../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../src/operations/default-registry.ts';
+import { type Animation, captionAfter, countUpTo, valueAt } from '../../web/animation.ts';
+import { middleOfLink } from '../../web/cluster/curves.ts';
+import { leadershipOf, sideInWords } from '../../web/cluster/headlines.ts';
+import { flightsAt } from '../../web/cluster/in-flight.ts';
+import { sidesAt, troubledLinks } from '../../web/cluster/sides.ts';
+import { decisionsOf, momentOfLink } from '../../web/player/decisions.ts';
+import { knowsWelcomingMoment, welcomingMoment } from '../../web/player/first-moment.ts';
+import { orderOf } from '../../web/player/order.ts';
+import { logLegendOf } from '../../web/player/pictures/legend.ts';
+import { record } from '../../web/simulation/record.ts';
+import { steer } from '../../web/simulation/steer.ts';
+import { Facts, linksOf } from '../report/narration/facts.ts';
+import { sized } from '../size.ts';
 
 function recorded(fields: string, seed = 1) {
   const text = `{ scenario: a, nodes: 5, clients: 0, run: { for: 1200ms, settle: 300ms }, ${fields} }`;

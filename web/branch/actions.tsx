@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
-import type { PendingMessage } from '../../src/tools/explore/interactive/position.js';
-import { messageText } from '../animation.js';
-import { act } from './branch.js';
-import type { Steered } from './steered.js';
+import type { PendingMessage } from '../../src/tools/explore/interactive/position.ts';
+import { messageText } from '../animation.ts';
+import { act } from './branch.ts';
+import type { Steered } from './steered.ts';
 
 interface ActionProps {
   readonly command: string;

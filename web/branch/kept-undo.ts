@@ -1,10 +1,10 @@
 // The address describes the screen. What Undo would bring back from another run is in the tab's storage, for each entry
 // of the browser's history, so that it outlasts Back and a reload but is not shared.
 import { effect } from '@preact/signals';
-import { currentEntry } from '../player/entries.js';
-import * as state from '../player/state.js';
-import { keyOfPage, loadInTab, saveInTab } from '../storage.js';
-import { beforeEditing } from './branch.js';
+import { currentEntry } from '../player/entries.ts';
+import * as state from '../player/state.ts';
+import { keyOfPage, loadInTab, saveInTab } from '../storage.ts';
+import { beforeEditing } from './branch.ts';
 
 interface KeptUndo {
   readonly replaced: typeof state.replacedBranches.value;

@@ -1,13 +1,13 @@
 import { signal, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { progressAt } from '../../src/report/player/tracks.js';
-import type { Position } from '../../src/tools/explore/interactive/position.js';
-import type { Subject } from '../cluster/target.js';
-import * as state from '../player/state.js';
-import { inWords, span } from '../words.js';
-import { Action, Faults, Messages } from './actions.js';
-import { useChoices } from './preview.js';
-import type { Steered } from './steered.js';
+import { progressAt } from '../../src/report/player/tracks.ts';
+import type { Position } from '../../src/tools/explore/interactive/position.ts';
+import type { Subject } from '../cluster/target.ts';
+import * as state from '../player/state.ts';
+import { inWords, span } from '../words.ts';
+import { Action, Faults, Messages } from './actions.tsx';
+import { useChoices } from './preview.ts';
+import type { Steered } from './steered.ts';
 
 /** The node or message whose menu is open, and its place in the picture. */
 export const menu = signal<{ readonly subject: Subject; readonly opener: Element } | null>(null);

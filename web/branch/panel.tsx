@@ -1,9 +1,9 @@
-import * as state from '../player/state.js';
-import { Action, Faults, Messages } from './actions.js';
-import { act, isPuzzle } from './branch.js';
-import { useChoices } from './preview.js';
-import { clickOpensMenu } from './stage.js';
-import type { Steered } from './steered.js';
+import * as state from '../player/state.ts';
+import { Action, Faults, Messages } from './actions.tsx';
+import { act, isPuzzle } from './branch.ts';
+import { useChoices } from './preview.ts';
+import { clickOpensMenu } from './stage.tsx';
+import type { Steered } from './steered.ts';
 
 /** Lists the messages in flight with their contents, the commands that act on the whole cluster, and the user's steps. */
 export function SteeringPanel() {

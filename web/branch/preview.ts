@@ -1,9 +1,9 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { askToSteer } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { requestAt } from './branch.js';
-import type { Steered } from './steered.js';
+import { askToSteer } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { requestAt } from './branch.ts';
+import type { Steered } from './steered.ts';
 
 /** Plays the run up to a moment, without changing the stage. */
 export function preview({ savesSteps = false, at = state.moment.value } = {}): Promise<Steered | null> {

@@ -1,8 +1,8 @@
 // Another planted bug changes the run, so the commands that led to an action may name messages that no longer exist.
-import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from '../../src/core/runner/steps/play-command.js';
-import { askToSteer } from '../player/simulator.js';
-import { actionsOf } from './request.js';
-import type { ActionPlace, Branch, SteerRequest } from './steered.js';
+import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from '../../src/core/runner/steps/play-command.ts';
+import { askToSteer } from '../player/simulator.ts';
+import { actionsOf } from './request.ts';
+import type { ActionPlace, Branch, SteerRequest } from './steered.ts';
 
 /** One of the user's actions, with the commands that the page has added around it. */
 interface Leg {

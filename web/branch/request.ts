@@ -1,6 +1,6 @@
-import { LONGEST_PLAY_MS } from '../../src/core/runner/steps/play-command.js';
-import type { Order } from '../../src/report/page/opening.js';
-import type { ActionPlace, Branch, SteerRequest, TracePoint } from './steered.js';
+import { LONGEST_PLAY_MS } from '../../src/core/runner/steps/play-command.ts';
+import type { Order } from '../../src/report/page/opening.ts';
+import type { ActionPlace, Branch, SteerRequest, TracePoint } from './steered.ts';
 
 export function actionsOf({ request, steered }: Branch): readonly ActionPlace[] {
   const { actions = [], action, commands } = request;

@@ -1,8 +1,8 @@
-import { download } from '../player/download.js';
-import * as state from '../player/state.js';
-import { lastMoment } from './branch.js';
-import { preview } from './preview.js';
-import type { Steered } from './steered.js';
+import { download } from '../player/download.ts';
+import * as state from '../player/state.ts';
+import { lastMoment } from './branch.ts';
+import { preview } from './preview.ts';
+import type { Steered } from './steered.ts';
 
 /**
  * Plays the part of the branch that is saved. It ends at the current moment, unless the page's verdict depends on later

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { valueAt } from '../animation.js';
-import { Cluster } from '../cluster/cluster.js';
-import type { Hands, Subject } from '../cluster/target.js';
-import * as state from '../player/state.js';
-import { isTouchScreen } from '../player/viewport.js';
-import { act, canAct, isPuzzle, refusal } from './branch.js';
-import { Menu, menu, openMenu } from './menu.js';
+import { valueAt } from '../animation.ts';
+import { Cluster } from '../cluster/cluster.tsx';
+import type { Hands, Subject } from '../cluster/target.ts';
+import * as state from '../player/state.ts';
+import { isTouchScreen } from '../player/viewport.ts';
+import { act, canAct, isPuzzle, refusal } from './branch.ts';
+import { Menu, menu, openMenu } from './menu.tsx';
 
 /** True if a plain click opens the menu, for screens on which there is no other kind of click. */
 export const clickOpensMenu = signal(false);

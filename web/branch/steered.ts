@@ -1,9 +1,9 @@
-import type { MessageLabel } from '../../src/core/protocol/picture.js';
-import type { Takeover } from '../../src/core/runner/steps/schedule.js';
-import type { Order } from '../../src/report/page/opening.js';
-import type { Position } from '../../src/tools/explore/interactive/position.js';
-import type { SavedSteps } from '../../src/tools/explore/interactive/saved-steps.js';
-import type { Animation } from '../animation.js';
+import type { MessageLabel } from '../../src/core/protocol/picture.ts';
+import type { Takeover } from '../../src/core/runner/steps/schedule.ts';
+import type { Order } from '../../src/report/page/opening.ts';
+import type { Position } from '../../src/tools/explore/interactive/position.ts';
+import type { SavedSteps } from '../../src/tools/explore/interactive/saved-steps.ts';
+import type { Animation } from '../animation.ts';
 
 /** A point in a trace. Several events can share a time, so the time alone does not identify it. */
 export interface TracePoint {

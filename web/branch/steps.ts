@@ -1,7 +1,7 @@
 // The branches that Undo and Redo lead to. The tab's storage has their requests, so that they outlast a reload.
-import * as state from '../player/state.js';
-import { keyOf, loadInTab, removeInTab, saveInTab } from '../storage.js';
-import type { SteerRequest } from './steered.js';
+import * as state from '../player/state.ts';
+import { keyOf, loadInTab, removeInTab, saveInTab } from '../storage.ts';
+import type { SteerRequest } from './steered.ts';
 
 /** What the stage shows. */
 export function snapshot(moment: state.Moment) {

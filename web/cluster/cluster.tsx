@@ -1,16 +1,16 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { clusterAt, isOfNode } from '../animation.js';
-import { theme } from '../player/pictures/theme.js';
-import * as state from '../player/state.js';
-import { FONT_SIZE, FONT_WEIGHT, heightOf, type PlacedLabel } from './labels.js';
-import { layoutOf } from './layout.js';
-import { Arrow, Cuts, Ranges, Relations } from './links.js';
-import { Client, Server } from './nodes.js';
-import { type DrawnMessage, messagesOf, PILL_WEIGHT } from './pills.js';
-import { type Scene, waitsOf } from './scene.js';
-import { type Hands, targetOf } from './target.js';
-import { labelsOf } from './texts.js';
+import { clusterAt, isOfNode } from '../animation.ts';
+import { theme } from '../player/pictures/theme.ts';
+import * as state from '../player/state.ts';
+import { FONT_SIZE, FONT_WEIGHT, heightOf, type PlacedLabel } from './labels.ts';
+import { layoutOf } from './layout.ts';
+import { Arrow, Cuts, Ranges, Relations } from './links.tsx';
+import { Client, Server } from './nodes.tsx';
+import { type DrawnMessage, messagesOf, PILL_WEIGHT } from './pills.ts';
+import { type Scene, waitsOf } from './scene.ts';
+import { type Hands, targetOf } from './target.ts';
+import { labelsOf } from './texts.ts';
 
 /** A larger picture is magnified as a whole, so that its text grows with its nodes. */
 const NATURAL = { width: 560, height: 400 };

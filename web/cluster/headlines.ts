@@ -1,4 +1,4 @@
-import { type Animation, changedAt, epochInWords, valueAt } from '../animation.js';
+import { type Animation, changedAt, epochInWords, valueAt } from '../animation.ts';
 
 /** The default headline over a group of servers. */
 export interface Leadership {

@@ -1,4 +1,4 @@
-import type { Animation } from '../animation.js';
+import type { Animation } from '../animation.ts';
 
 /** A message that is in flight, or has just arrived or been lost. */
 export interface Flight {

@@ -1,5 +1,5 @@
-import type { Point } from './curves.js';
-import { textWidth } from './text-width.js';
+import type { Point } from './curves.ts';
+import { textWidth } from './text-width.ts';
 
 /** One line of a label. */
 export interface Line {

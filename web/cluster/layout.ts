@@ -1,8 +1,8 @@
-import { type Animation, clusterAt, countUpTo } from '../animation.js';
-import type { Point } from './curves.js';
-import { LINE_HEIGHT, type Side } from './labels.js';
-import { inscriptionOf } from './names.js';
-import { quartersOf, reachableSides, sidesAt } from './sides.js';
+import { type Animation, clusterAt, countUpTo } from '../animation.ts';
+import type { Point } from './curves.ts';
+import { LINE_HEIGHT, type Side } from './labels.ts';
+import { inscriptionOf } from './names.ts';
+import { quartersOf, reachableSides, sidesAt } from './sides.ts';
 
 /** The position and radius of a node, and the sides on which its label may be. */
 export interface Place extends Point {

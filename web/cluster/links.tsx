@@ -1,9 +1,9 @@
-import { looksOf } from '../player/pictures/looks.js';
-import { colourOf } from '../player/pictures/theme.js';
-import { type Curve, curveBetween, middleOfLink } from './curves.js';
-import { HEADLINE } from './layout.js';
-import type { Scene } from './scene.js';
-import { troubledLinks } from './sides.js';
+import { looksOf } from '../player/pictures/looks.ts';
+import { colourOf } from '../player/pictures/theme.ts';
+import { type Curve, curveBetween, middleOfLink } from './curves.ts';
+import { HEADLINE } from './layout.ts';
+import type { Scene } from './scene.ts';
+import { troubledLinks } from './sides.ts';
 
 export function Arrow({
   curve,

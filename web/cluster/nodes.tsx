@@ -1,11 +1,11 @@
-import { type Actor, countUpTo } from '../animation.js';
-import { looksOf } from '../player/pictures/looks.js';
-import { inkOn } from '../player/pictures/theme.js';
-import { FONT_SIZE } from './labels.js';
-import { NAMED_SIZE } from './layout.js';
-import { inscriptionOf } from './names.js';
-import type { Scene } from './scene.js';
-import { type Hands, targetOf } from './target.js';
+import { type Actor, countUpTo } from '../animation.ts';
+import { looksOf } from '../player/pictures/looks.ts';
+import { inkOn } from '../player/pictures/theme.ts';
+import { FONT_SIZE } from './labels.ts';
+import { NAMED_SIZE } from './layout.ts';
+import { inscriptionOf } from './names.ts';
+import type { Scene } from './scene.ts';
+import { type Hands, targetOf } from './target.ts';
 
 interface NodeProps {
   readonly scene: Scene;

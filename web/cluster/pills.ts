@@ -1,10 +1,10 @@
-import { ANSWER_SIGNS, messageLabelOf } from '../animation.js';
-import { colourOf } from '../player/pictures/theme.js';
-import { type Curve, curveBetween, type Point, pointOn } from './curves.js';
-import { type Flight, flightsAt, withArrival } from './in-flight.js';
-import { type Box, crosses, FONT_SIZE, type Labels } from './labels.js';
-import type { Scene } from './scene.js';
-import { textWidth } from './text-width.js';
+import { ANSWER_SIGNS, messageLabelOf } from '../animation.ts';
+import { colourOf } from '../player/pictures/theme.ts';
+import { type Curve, curveBetween, type Point, pointOn } from './curves.ts';
+import { type Flight, flightsAt, withArrival } from './in-flight.ts';
+import { type Box, crosses, FONT_SIZE, type Labels } from './labels.ts';
+import type { Scene } from './scene.ts';
+import { textWidth } from './text-width.ts';
 
 type Pill = Box & { readonly text: string };
 

@@ -1,7 +1,7 @@
-import type { ClusterPicture } from '../../src/core/protocol/picture.js';
-import type { Animation, Chapter } from '../animation.js';
-import type { Theme } from '../player/pictures/theme.js';
-import type { Layout } from './layout.js';
+import type { ClusterPicture } from '../../src/core/protocol/picture.ts';
+import type { Animation, Chapter } from '../animation.ts';
+import type { Theme } from '../player/pictures/theme.ts';
+import type { Layout } from './layout.ts';
 
 /** The cluster at one moment, as the parts of its picture need it. */
 export interface Scene {

@@ -1,4 +1,4 @@
-import type { Animation, Link } from '../animation.js';
+import type { Animation, Link } from '../animation.ts';
 
 /** Groups of server indexes, and the time at which the groups last changed. */
 export interface Sides {

@@ -1,4 +1,4 @@
-import { sans } from '../player/pictures/theme.js';
+import { sans } from '../player/pictures/theme.ts';
 
 const widths = new Map<string, number>();
 /** Labels with a changing number, such as a client's wait, would otherwise fill the memory. */

@@ -1,16 +1,16 @@
 // Words the labels of the cluster, and places them in order of importance. A label that does not fit is left out.
-import { NOT_SYNCED } from '../../src/core/protocol/picture-labels.js';
-import { cut, wrap } from '../../src/report/terminal/text.js';
-import { type Actor, latestFields, valueAt } from '../animation.js';
-import { looksOf } from '../player/pictures/looks.js';
-import { colourOf, textColour } from '../player/pictures/theme.js';
-import { inWords, span } from '../words.js';
-import { leadershipOf, sideInWords } from './headlines.js';
-import { FONT_SIZE, type Label, Labels, type Line } from './labels.js';
-import { CLIENTS_WITH_NAMES, NAMED_SIZE, SERVERS_WITH_NAMES } from './layout.js';
-import { inscriptionOf } from './names.js';
-import type { Scene } from './scene.js';
-import { quartersOf, troubledLinks } from './sides.js';
+import { NOT_SYNCED } from '../../src/core/protocol/picture-labels.ts';
+import { cut, wrap } from '../../src/report/terminal/text.ts';
+import { type Actor, latestFields, valueAt } from '../animation.ts';
+import { looksOf } from '../player/pictures/looks.ts';
+import { colourOf, textColour } from '../player/pictures/theme.ts';
+import { inWords, span } from '../words.ts';
+import { leadershipOf, sideInWords } from './headlines.ts';
+import { FONT_SIZE, type Label, Labels, type Line } from './labels.ts';
+import { CLIENTS_WITH_NAMES, NAMED_SIZE, SERVERS_WITH_NAMES } from './layout.ts';
+import { inscriptionOf } from './names.ts';
+import type { Scene } from './scene.ts';
+import { quartersOf, troubledLinks } from './sides.ts';
 
 /** The space around a node for its timer and its halo. */
 const AROUND_NODE = 7;

@@ -1,14 +1,14 @@
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Asked } from '../../src/tools/explore/answer-question.js';
-import type { EditedServer } from '../../src/tools/explore/interactive/edited-logs.js';
-import type { Answer } from '../animation.js';
-import { stageKey } from '../branch/steps.js';
-import { address } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import type { Answered, LogsQuestion } from '../simulation/answer.js';
-import { loadInTab, saveInTab } from '../storage.js';
-import { type DraftServer, nameInGrid } from './draft-server.js';
-import { copyOfStage } from './stage-copy.js';
+import type { Asked } from '../../src/tools/explore/answer-question.ts';
+import type { EditedServer } from '../../src/tools/explore/interactive/edited-logs.ts';
+import type { Answer } from '../animation.ts';
+import { stageKey } from '../branch/steps.ts';
+import { address } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import type { Answered, LogsQuestion } from '../simulation/answer.ts';
+import { loadInTab, saveInTab } from '../storage.ts';
+import { type DraftServer, nameInGrid } from './draft-server.ts';
+import { copyOfStage } from './stage-copy.ts';
 
 /** The logs in the editor, or null while it is closed. */
 export const draft = signal<readonly DraftServer[] | null>(null);

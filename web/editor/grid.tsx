@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { ANSWER_SIGNS } from '../animation.js';
-import { epochColour } from '../player/pictures/theme.js';
-import { answered, change, draft } from './draft.js';
-import { type DraftServer, MOST_ENTRIES, NO_VOTE, nameInGrid } from './draft-server.js';
+import { ANSWER_SIGNS } from '../animation.ts';
+import { epochColour } from '../player/pictures/theme.ts';
+import { answered, change, draft } from './draft.ts';
+import { type DraftServer, MOST_ENTRIES, NO_VOTE, nameInGrid } from './draft-server.ts';
 
 const INDEXES = Array.from({ length: MOST_ENTRIES }, (_, at) => at);
 /** The keys that move between cells, with the change of the row and of the column. */

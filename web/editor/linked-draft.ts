@@ -1,7 +1,7 @@
 // The address has the logs that the user is typing, so that reloading the page keeps them.
-import { link } from '../player/link.js';
-import { draft } from './draft.js';
-import { type DraftServer, MOST_ENTRIES, MOST_SERVERS } from './draft-server.js';
+import { link } from '../player/link.ts';
+import { draft } from './draft.ts';
+import { type DraftServer, MOST_ENTRIES, MOST_SERVERS } from './draft-server.ts';
 
 const PARAMETER = 'draft';
 /** One server, such as `1.1.2_3_n2_down`: the terms of its entries, its current term, its vote, and whether it is down. */

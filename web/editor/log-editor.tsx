@@ -1,10 +1,10 @@
-import { beforeEditing, canUndo } from '../branch/branch.js';
-import { download } from '../player/download.js';
-import { EDITED_FILE, editedOrder } from '../player/order.js';
-import { Problems } from '../player/problems.js';
-import { open } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { presenting } from '../player/viewport.js';
+import { beforeEditing, canUndo } from '../branch/branch.ts';
+import { download } from '../player/download.ts';
+import { EDITED_FILE, editedOrder } from '../player/order.ts';
+import { Problems } from '../player/problems.tsx';
+import { open } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { presenting } from '../player/viewport.ts';
 import {
   answered,
   ask,
@@ -16,9 +16,9 @@ import {
   omissions,
   pending,
   undoChange,
-} from './draft.js';
-import { type DraftServer, MOST_SERVERS } from './draft-server.js';
-import { LogGrid } from './grid.js';
+} from './draft.ts';
+import { type DraftServer, MOST_SERVERS } from './draft-server.ts';
+import { LogGrid } from './grid.tsx';
 
 const EMPTY: DraftServer = { cells: [], term: '', isDown: false };
 const HINTS = {

@@ -1,6 +1,6 @@
 // Turns the servers on the stage into the draft with which the editor opens.
-import { type Actor, type Animation, valueAt } from '../animation.js';
-import { type DraftServer, MOST_ENTRIES, MOST_SERVERS, NO_VOTE, nameInGrid } from './draft-server.js';
+import { type Actor, type Animation, valueAt } from '../animation.ts';
+import { type DraftServer, MOST_ENTRIES, MOST_SERVERS, NO_VOTE, nameInGrid } from './draft-server.ts';
 
 export interface StageCopy {
   readonly servers: readonly DraftServer[];

@@ -1,9 +1,9 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useCallback, useMemo, useRef } from 'preact/hooks';
-import type { HistoryPicture, PicturedOperation } from '../../src/report/page/history-picture.js';
-import { type Frame, Picture } from '../player/pictures/canvas.js';
-import { drawDiagram, KINDS, kindOf } from './draw.js';
-import { barsOf, GUTTER, isInConflict, rowsOf, Scale, spanOf, zoomed } from './layout.js';
+import type { HistoryPicture, PicturedOperation } from '../../src/report/page/history-picture.ts';
+import { type Frame, Picture } from '../player/pictures/canvas.tsx';
+import { drawDiagram, KINDS, kindOf } from './draw.ts';
+import { barsOf, GUTTER, isInConflict, rowsOf, Scale, spanOf, zoomed } from './layout.ts';
 
 /** The number of operations in view when a history without a conflict opens. */
 const FIRST_OPERATIONS = 30;

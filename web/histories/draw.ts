@@ -1,7 +1,7 @@
-import type { PicturedOperation } from '../../src/report/page/history-picture.js';
-import type { Frame } from '../player/pictures/canvas.js';
-import { inkOn, sans, theme } from '../player/pictures/theme.js';
-import { GUTTER, type Row, Scale, type Span } from './layout.js';
+import type { PicturedOperation } from '../../src/report/page/history-picture.ts';
+import type { Frame } from '../player/pictures/canvas.tsx';
+import { inkOn, sans, theme } from '../player/pictures/theme.ts';
+import { GUTTER, type Row, Scale, type Span } from './layout.ts';
 
 /** The kinds of operation, with their colours and their words in the legend. */
 export const KINDS = {

@@ -1,10 +1,10 @@
-import type { HistoriesPage } from '../../src/report/page/opening.js';
-import { historyTotals } from '../../src/report/reporters/histories.js';
-import type { CheckVerdict } from '../../src/tools/check/report/histories/checked-history.js';
-import { viewport } from '../player/viewport.js';
-import { Preformatted } from '../preformatted.js';
-import { byVerdict, Headline } from '../report/verdict.js';
-import { HistoryDiagram } from './diagram.js';
+import type { HistoriesPage } from '../../src/report/page/opening.ts';
+import { historyTotals } from '../../src/report/reporters/histories.ts';
+import type { CheckVerdict } from '../../src/tools/check/report/histories/checked-history.ts';
+import { viewport } from '../player/viewport.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { byVerdict, Headline } from '../report/verdict.tsx';
+import { HistoryDiagram } from './diagram.tsx';
 
 /** Below this window width, the report has shorter lines. */
 const WIDE_FROM = 860;

@@ -1,4 +1,4 @@
-import type { PicturedOperation } from '../../src/report/page/history-picture.js';
+import type { PicturedOperation } from '../../src/report/page/history-picture.ts';
 
 export const ROW = 24;
 /** The width of the column of names. */

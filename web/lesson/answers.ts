@@ -1,6 +1,6 @@
-import { leavesIn, textOf } from '../../src/tools/lessons/blocks.js';
-import type { Lesson, Step } from '../../src/tools/lessons/lesson.js';
-import { keyOf, load, loadInTab, remove, save, saveInTab } from '../storage.js';
+import { leavesIn, textOf } from '../../src/tools/lessons/blocks.ts';
+import type { Lesson, Step } from '../../src/tools/lessons/lesson.ts';
+import { keyOf, load, loadInTab, remove, save, saveInTab } from '../storage.ts';
 
 /** The student's answer to each step: a chosen option, or the solution of an exercise or a puzzle. */
 export type Answers = Readonly<Record<number, number | string>>;

@@ -1,14 +1,14 @@
 import { batch, signal } from '@preact/signals';
-import { momentsIn } from '../../src/tools/lessons/blocks.js';
-import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/tools/lessons/lesson.js';
-import type { Animation } from '../animation.js';
-import { beginPuzzle, forgetBranch } from '../branch/branch.js';
-import { forgetStoredSteps } from '../branch/steps.js';
-import { orderOf } from '../player/order.js';
-import { arrive, forgetDestination, hasDestination, playTo, prefersStillness } from '../player/playback.js';
-import { runFor, stop } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { type Answers, answersTo, forgetLesson, storeAnswer, storeAttempt, storedAttempt } from './answers.js';
+import { momentsIn } from '../../src/tools/lessons/blocks.ts';
+import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/tools/lessons/lesson.ts';
+import type { Animation } from '../animation.ts';
+import { beginPuzzle, forgetBranch } from '../branch/branch.ts';
+import { forgetStoredSteps } from '../branch/steps.ts';
+import { orderOf } from '../player/order.ts';
+import { arrive, forgetDestination, hasDestination, playTo, prefersStillness } from '../player/playback.ts';
+import { runFor, stop } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { type Answers, answersTo, forgetLesson, storeAnswer, storeAttempt, storedAttempt } from './answers.ts';
 
 /** The current lesson and step. */
 export const lesson = signal<Lesson | null>(null);

@@ -1,12 +1,12 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { type Exercise, solved } from '../../src/tools/lessons/lesson.js';
-import { orderOf } from '../player/order.js';
-import { animation } from '../player/state.js';
-import { useSweep } from '../player/use-sweep.js';
-import { Preformatted } from '../preformatted.js';
-import type { SweepOutcome } from '../simulation/sweep.js';
-import { enteredValue, keepAttempt, ownProtocol, shownValue, showValue, solve } from './course.js';
+import { type Exercise, solved } from '../../src/tools/lessons/lesson.ts';
+import { orderOf } from '../player/order.ts';
+import { animation } from '../player/state.ts';
+import { useSweep } from '../player/use-sweep.ts';
+import { Preformatted } from '../preformatted.tsx';
+import type { SweepOutcome } from '../simulation/sweep.ts';
+import { enteredValue, keepAttempt, ownProtocol, shownValue, showValue, solve } from './course.ts';
 
 /** The line that the student edits, and the result for its current value. */
 export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {

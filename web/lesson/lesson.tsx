@@ -1,14 +1,14 @@
 import { Fragment, type RenderableProps } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Option } from '../../src/tools/lessons/lesson.js';
-import { HomeLink } from '../player/home-link.js';
-import { arrive } from '../player/playback.js';
-import { hasSite } from '../player/state.js';
-import { Preformatted } from '../preformatted.js';
-import { answer, answers, at, back, forward, lesson, restartLesson, revealed, show, step } from './course.js';
-import { ExerciseTask } from './exercise.js';
-import { Prose, wordsOf } from './prose.js';
-import { PuzzleTask } from './puzzle.js';
+import type { Option } from '../../src/tools/lessons/lesson.ts';
+import { HomeLink } from '../player/home-link.tsx';
+import { arrive } from '../player/playback.ts';
+import { hasSite } from '../player/state.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { answer, answers, at, back, forward, lesson, restartLesson, revealed, show, step } from './course.ts';
+import { ExerciseTask } from './exercise.tsx';
+import { Prose, wordsOf } from './prose.tsx';
+import { PuzzleTask } from './puzzle.tsx';
 
 /** A presentation remote sends PageDown and PageUp. */
 function onRemote(event: KeyboardEvent): void {

@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { abstractOf, type Lesson } from '../../src/tools/lessons/lesson.js';
-import { isBusy } from '../branch/branch.js';
-import { HomeLink } from '../player/home-link.js';
-import { hasSite, progress } from '../player/state.js';
-import { answersTo } from './answers.js';
-import { at, begin, beginnings, leave, lesson, show, step } from './course.js';
-import { LessonText } from './lesson.js';
-import { PuzzleRun } from './puzzle.js';
-import { Run } from './run.js';
+import { abstractOf, type Lesson } from '../../src/tools/lessons/lesson.ts';
+import { isBusy } from '../branch/branch.ts';
+import { HomeLink } from '../player/home-link.tsx';
+import { hasSite, progress } from '../player/state.ts';
+import { answersTo } from './answers.ts';
+import { at, begin, beginnings, leave, lesson, show, step } from './course.ts';
+import { LessonText } from './lesson.tsx';
+import { PuzzleRun } from './puzzle.tsx';
+import { Run } from './run.tsx';
 
 /** What was wrong with the address, and the address of what is shown instead. */
 const linkProblem = signal<{ readonly text: string; readonly shown: string } | null>(null);

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import type { Block, Part } from '../../src/tools/lessons/blocks.js';
-import * as state from '../player/state.js';
-import { Preformatted } from '../preformatted.js';
-import { lesson, timeOf } from './course.js';
+import type { Block, Part } from '../../src/tools/lessons/blocks.ts';
+import * as state from '../player/state.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { lesson, timeOf } from './course.ts';
 
 /** Renders Markdown blocks as elements. No string is ever parsed as HTML. */
 export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {

@@ -1,17 +1,17 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { plural } from '../../src/report/terminal/text.js';
-import type { Puzzle } from '../../src/tools/lessons/lesson.js';
-import { restartPuzzle } from '../branch/branch.js';
-import { SteeringPanel } from '../branch/panel.js';
-import { SaveSchedule } from '../branch/save.js';
-import { Stage } from '../branch/stage.js';
-import type { Steered } from '../branch/steered.js';
-import { Caption } from '../player/caption.js';
-import { Stepping, Undo } from '../player/controls.js';
-import { hasPanels, Panels } from '../player/panels.js';
-import { branch, moment, problems } from '../player/state.js';
-import { TimeBar } from '../player/time-bar.js';
-import { keepAttempt, solve } from './course.js';
+import { plural } from '../../src/report/terminal/text.ts';
+import type { Puzzle } from '../../src/tools/lessons/lesson.ts';
+import { restartPuzzle } from '../branch/branch.ts';
+import { SteeringPanel } from '../branch/panel.tsx';
+import { SaveSchedule } from '../branch/save.tsx';
+import { Stage } from '../branch/stage.tsx';
+import type { Steered } from '../branch/steered.ts';
+import { Caption } from '../player/caption.tsx';
+import { Stepping, Undo } from '../player/controls.tsx';
+import { hasPanels, Panels } from '../player/panels.tsx';
+import { branch, moment, problems } from '../player/state.ts';
+import { TimeBar } from '../player/time-bar.tsx';
+import { keepAttempt, solve } from './course.ts';
 
 function solves({ animation, isReached }: Steered, { verb, target }: Puzzle['goal']): boolean {
   return verb === 'reach' ? isReached : animation.violations.some(({ property }) => property === target);

@@ -1,18 +1,18 @@
 import { signal } from '@preact/signals';
-import { describeCommand } from '../../src/core/protocol/picture-labels.js';
-import { countUpTo, valueAt } from '../animation.js';
-import { Cluster } from '../cluster/cluster.js';
-import { Caption } from '../player/caption.js';
-import { Stepping } from '../player/controls.js';
-import { Panels } from '../player/panels.js';
-import { Picture } from '../player/pictures/canvas.js';
-import { drawLanes } from '../player/pictures/lanes.js';
-import { hasTable } from '../player/pictures/table.js';
-import { pickEvent, zoom } from '../player/pointing.js';
-import { stop } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { TimeBar } from '../player/time-bar.js';
-import { step } from './course.js';
+import { describeCommand } from '../../src/core/protocol/picture-labels.ts';
+import { countUpTo, valueAt } from '../animation.ts';
+import { Cluster } from '../cluster/cluster.tsx';
+import { Caption } from '../player/caption.tsx';
+import { Stepping } from '../player/controls.tsx';
+import { Panels } from '../player/panels.tsx';
+import { Picture } from '../player/pictures/canvas.tsx';
+import { drawLanes } from '../player/pictures/lanes.ts';
+import { hasTable } from '../player/pictures/table.tsx';
+import { pickEvent, zoom } from '../player/pointing.ts';
+import { stop } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { TimeBar } from '../player/time-bar.tsx';
+import { step } from './course.ts';
 
 const { animation, playing } = state;
 

@@ -1,11 +1,11 @@
 // The address follows the screen, so that reloading the page loses nothing.
 import { effect } from '@preact/signals';
-import type { Order } from '../../src/report/page/opening.js';
-import { isBusy } from '../branch/branch.js';
-import { draftSuffix } from '../editor/linked-draft.js';
-import { forgetNextAddress, noteNextAddress, replaceAddress } from './entries.js';
-import { followedLink, link, linkTo, linkToRequest, parametersOf } from './link.js';
-import * as state from './state.js';
+import type { Order } from '../../src/report/page/opening.ts';
+import { isBusy } from '../branch/branch.ts';
+import { draftSuffix } from '../editor/linked-draft.ts';
+import { forgetNextAddress, noteNextAddress, replaceAddress } from './entries.ts';
+import { followedLink, link, linkTo, linkToRequest, parametersOf } from './link.ts';
+import * as state from './state.ts';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
 const DELAY_MS = 100;

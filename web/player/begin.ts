@@ -1,9 +1,9 @@
 import { effect } from '@preact/signals';
-import { keepBranch } from '../branch/branch.js';
-import { onKey } from './keys.js';
-import { applyTheme } from './pictures/theme.js';
-import { keepTime } from './playback.js';
-import * as state from './state.js';
+import { keepBranch } from '../branch/branch.ts';
+import { onKey } from './keys.ts';
+import { applyTheme } from './pictures/theme.ts';
+import { keepTime } from './playback.ts';
+import * as state from './state.ts';
 
 /** Initialises the colour scheme, keyboard shortcuts and playback clock for any page with a player. */
 export function begin(): void {

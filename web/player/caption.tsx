@@ -1,9 +1,9 @@
-import { epochInWords, valueAt } from '../animation.js';
-import { canAct } from '../branch/branch.js';
-import { leadershipOf } from '../cluster/headlines.js';
-import { span } from '../words.js';
-import * as state from './state.js';
-import { isTouchScreen } from './viewport.js';
+import { epochInWords, valueAt } from '../animation.ts';
+import { canAct } from '../branch/branch.ts';
+import { leadershipOf } from '../cluster/headlines.ts';
+import { span } from '../words.ts';
+import * as state from './state.ts';
+import { isTouchScreen } from './viewport.ts';
 
 const { animation, moment, playing } = state;
 

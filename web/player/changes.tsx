@@ -1,10 +1,10 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { UsageError } from '../../src/core/options/usage-error.js';
-import type { Override } from '../../src/core/scenario/load.js';
-import { parseOverride } from '../../src/operations/load/parse-override.js';
-import type { Order } from '../../src/report/page/opening.js';
-import { run } from './simulator.js';
-import * as state from './state.js';
+import { UsageError } from '../../src/core/options/usage-error.ts';
+import type { Override } from '../../src/core/scenario/load.ts';
+import { parseOverride } from '../../src/operations/load/parse-override.ts';
+import type { Order } from '../../src/report/page/opening.ts';
+import { run } from './simulator.ts';
+import * as state from './state.ts';
 
 /** Adds a change to a run. It replaces an earlier change of the same field. */
 export function withOverride(order: Order, override: Override): Order {

@@ -1,9 +1,9 @@
-import { advance, canUndo, isPuzzle, retreat, undo } from '../branch/branch.js';
-import { Icon } from './icon.js';
-import { toggle } from './playback.js';
-import { Share } from './share.js';
-import * as state from './state.js';
-import { TimeBar } from './time-bar.js';
+import { advance, canUndo, isPuzzle, retreat, undo } from '../branch/branch.ts';
+import { Icon } from './icon.tsx';
+import { toggle } from './playback.ts';
+import { Share } from './share.tsx';
+import * as state from './state.ts';
+import { TimeBar } from './time-bar.tsx';
 
 const { playing, showsPanels } = state;
 

@@ -1,6 +1,6 @@
-import { instant } from '../../src/core/base/text/quantities.js';
-import { type Animation, type Chapter, countUpTo } from '../animation.js';
-import type { Moment } from './state.js';
+import { instant } from '../../src/core/base/text/quantities.ts';
+import { type Animation, type Chapter, countUpTo } from '../animation.ts';
+import type { Moment } from './state.ts';
 
 /** The moment at which the stage shows a caption. */
 export interface Decision extends Moment {

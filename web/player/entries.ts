@@ -1,7 +1,7 @@
 // The entries of the browser's history. An entry's address is written after a delay, and only once a simulation has
 // finished. Until then, the tab's storage has the address that is due for that entry, so that Back, Forward or a reload
 // in between loses nothing.
-import { loadInTab, saveInTab } from '../storage.js';
+import { loadInTab, saveInTab } from '../storage.ts';
 
 export interface Entry {
   readonly name: string;

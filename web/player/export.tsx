@@ -1,6 +1,6 @@
-import { download } from './download.js';
-import { exportDiagram } from './simulator.js';
-import * as state from './state.js';
+import { download } from './download.ts';
+import { exportDiagram } from './simulator.ts';
+import * as state from './state.ts';
 
 const formats = [
   { format: 'svg', label: 'SVG', extension: 'svg', type: 'image/svg+xml' },

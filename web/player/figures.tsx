@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Figure } from '../../src/report/figures/figures.js';
-import { download } from './download.js';
-import { askFigures } from './simulator.js';
-import * as state from './state.js';
+import type { Figure } from '../../src/report/figures/figures.ts';
+import { download } from './download.ts';
+import { askFigures } from './simulator.ts';
+import * as state from './state.ts';
 
 const SVG = 'image/svg+xml';
 

@@ -1,7 +1,7 @@
 // The moment at which a run opens, if no link selects one.
-import { type Animation, type Chapter, clusterAt } from '../animation.js';
-import { momentAt } from './decisions.js';
-import type { Moment } from './state.js';
+import { type Animation, type Chapter, clusterAt } from '../animation.ts';
+import { momentAt } from './decisions.ts';
+import type { Moment } from './state.ts';
 
 /** Enough operations to put something in the logs, and few enough for the logs to be visible from their start. */
 const FIRST_OPERATIONS = 3;

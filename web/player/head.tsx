@@ -1,11 +1,11 @@
 import { computed } from '@preact/signals';
-import { returnToReport } from '../report/place.js';
-import { span } from '../words.js';
-import { HomeLink } from './home-link.js';
-import { Icon } from './icon.js';
-import { demonstrate } from './simulator.js';
-import * as state from './state.js';
-import { presenting } from './viewport.js';
+import { returnToReport } from '../report/place.ts';
+import { span } from '../words.ts';
+import { HomeLink } from './home-link.tsx';
+import { Icon } from './icon.tsx';
+import { demonstrate } from './simulator.ts';
+import * as state from './state.ts';
+import { presenting } from './viewport.ts';
 
 const { animation } = state;
 

@@ -1,6 +1,6 @@
-import { changedAt, latestFields, valueAt } from '../animation.js';
-import { inWords, span } from '../words.js';
-import * as state from './state.js';
+import { changedAt, latestFields, valueAt } from '../animation.ts';
+import { inWords, span } from '../words.ts';
+import * as state from './state.ts';
 
 const { animation, moment, node } = state;
 

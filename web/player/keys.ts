@@ -1,11 +1,11 @@
-import { act, advance, redo, retreat, undo } from '../branch/branch.js';
-import { closeMenu, menu } from '../branch/menu.js';
-import { draft } from '../editor/draft.js';
-import { help } from './help.js';
-import { jump, toggle } from './playback.js';
-import { pick, zoomBy } from './pointing.js';
-import * as state from './state.js';
-import { presenting } from './viewport.js';
+import { act, advance, redo, retreat, undo } from '../branch/branch.ts';
+import { closeMenu, menu } from '../branch/menu.tsx';
+import { draft } from '../editor/draft.ts';
+import { help } from './help.tsx';
+import { jump, toggle } from './playback.ts';
+import { pick, zoomBy } from './pointing.ts';
+import * as state from './state.ts';
+import { presenting } from './viewport.ts';
 
 const { animation, moment, picked } = state;
 

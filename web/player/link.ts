@@ -1,11 +1,11 @@
-import { DURATION, parseQuantity } from '../../src/core/scenario/fields/quantity.js';
-import { parseOverride } from '../../src/operations/load/parse-override.js';
-import { isEditable, type Order } from '../../src/report/page/opening.js';
-import { actionsOf } from '../branch/request.js';
-import type { ActionPlace, Branch } from '../branch/steered.js';
-import type { LinkedPoint } from './decisions.js';
-import { chosenSeed, EDITED_FILE, editedOrder } from './order.js';
-import * as state from './state.js';
+import { DURATION, parseQuantity } from '../../src/core/scenario/fields/quantity.ts';
+import { parseOverride } from '../../src/operations/load/parse-override.ts';
+import { isEditable, type Order } from '../../src/report/page/opening.ts';
+import { actionsOf } from '../branch/request.ts';
+import type { ActionPlace, Branch } from '../branch/steered.ts';
+import type { LinkedPoint } from './decisions.ts';
+import { chosenSeed, EDITED_FILE, editedOrder } from './order.ts';
+import * as state from './state.ts';
 
 /**
  * The parameters in the URL fragment, which can select a time, a seed and overrides. `#at=2.1s` shows the page's own

@@ -1,6 +1,6 @@
-import type { Opening, RunOpening } from '../../src/report/page/opening.js';
-import type { SweepPage } from '../../src/report/page/sweep-page.js';
-import { link } from './link.js';
+import type { Opening, RunOpening } from '../../src/report/page/opening.ts';
+import type { SweepPage } from '../../src/report/page/sweep-page.ts';
+import { link } from './link.ts';
 
 const DEMONSTRATION = 'demonstration';
 

@@ -1,4 +1,4 @@
-import type { Order } from '../../src/report/page/opening.js';
+import type { Order } from '../../src/report/page/opening.ts';
 
 /** Returns the fields of a request that select a seed, whichever seeds the scenario lists. */
 export const chosenSeed = (seed: number) => ({ seed, earlierFirstSeed: undefined });

@@ -1,9 +1,9 @@
 import { useComputed } from '@preact/signals';
-import { Picture } from './pictures/canvas.js';
-import { COMMITMENTS, logLegendOf } from './pictures/legend.js';
-import { countLogs, describeEntry, drawLogs, hasLogs } from './pictures/logs.js';
-import { ClusterTable, hasTable } from './pictures/table.js';
-import { animation, moment } from './state.js';
+import { Picture } from './pictures/canvas.tsx';
+import { COMMITMENTS, logLegendOf } from './pictures/legend.ts';
+import { countLogs, describeEntry, drawLogs, hasLogs } from './pictures/logs.ts';
+import { ClusterTable, hasTable } from './pictures/table.tsx';
+import { animation, moment } from './state.ts';
 
 export const hasPanels = () => hasLogs(animation.value!) || hasTable(animation.value!);
 

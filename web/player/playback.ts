@@ -1,8 +1,8 @@
 import { batch, effect } from '@preact/signals';
-import type { Chapter } from '../animation.js';
-import { countUpTo } from '../animation.js';
-import { decisionAfter, decisionBefore } from './decisions.js';
-import * as state from './state.js';
+import type { Chapter } from '../animation.ts';
+import { countUpTo } from '../animation.ts';
+import { decisionAfter, decisionBefore } from './decisions.ts';
+import * as state from './state.ts';
 
 const { animation, moment, playing } = state;
 

@@ -1,9 +1,9 @@
-import { asMilliseconds } from '../../src/core/base/text/written-durations.js';
-import { withOverride } from './changes.js';
-import { stepNear } from './pictures/lanes.js';
-import { faultNear, timeAt } from './pictures/overview.js';
-import { askDetails, run } from './simulator.js';
-import * as state from './state.js';
+import { asMilliseconds } from '../../src/core/base/text/written-durations.ts';
+import { withOverride } from './changes.tsx';
+import { stepNear } from './pictures/lanes.ts';
+import { faultNear, timeAt } from './pictures/overview.ts';
+import { askDetails, run } from './simulator.ts';
+import * as state from './state.ts';
 
 const { animation, moment, node, order, picked, playing } = state;
 

@@ -1,4 +1,4 @@
-import * as state from './state.js';
+import * as state from './state.ts';
 
 /** Says why the last request was refused. */
 export function Problems() {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { viewport } from './viewport.js';
+import { viewport } from './viewport.ts';
 
 /** The number of rows that are rendered on each side of the current row, and added when the user scrolls to an end. */
 const STEP = 30;

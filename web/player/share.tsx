@@ -1,9 +1,9 @@
 import { useSignal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
-import { replaceAddress } from './entries.js';
-import { linkTo } from './link.js';
-import * as state from './state.js';
+import { replaceAddress } from './entries.ts';
+import { linkTo } from './link.ts';
+import * as state from './state.ts';
 
 /** Returns the link to what the page shows. A page that shows more than the player provides its own function. */
 export const LinkToScreen = createContext<() => string | Promise<string>>(() =>

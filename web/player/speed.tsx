@@ -1,5 +1,5 @@
-import { span } from '../words.js';
-import { speed } from './state.js';
+import { span } from '../words.ts';
+import { speed } from './state.ts';
 
 /** The speeds on offer, in virtual microseconds per second. */
 const SPEEDS = [1_000, 10_000, 50_000, 200_000, 1_000_000, 4_000_000];

@@ -1,6 +1,6 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Figure } from '../../src/report/figures/figures.js';
-import type { Order } from '../../src/report/page/opening.js';
+import type { Figure } from '../../src/report/figures/figures.ts';
+import type { Order } from '../../src/report/page/opening.ts';
 import {
   type Animation,
   type Cause,
@@ -9,9 +9,9 @@ import {
   countUpTo,
   type ListedRow,
   type TimelineRow,
-} from '../animation.js';
-import type { Branch, SteerRequest } from '../branch/steered.js';
-import { decisionsOf, withLastDetails } from './decisions.js';
+} from '../animation.ts';
+import type { Branch, SteerRequest } from '../branch/steered.ts';
+import { decisionsOf, withLastDetails } from './decisions.ts';
 
 /** The current playback position, as a number of trace rows and a virtual time. */
 export interface Moment {

@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
-import { instant } from '../../src/core/base/text/quantities.js';
-import type { Animation } from '../animation.js';
-import * as state from './state.js';
+import { instant } from '../../src/core/base/text/quantities.ts';
+import type { Animation } from '../animation.ts';
+import * as state from './state.ts';
 
 const { animation, moment } = state;
 

@@ -1,7 +1,7 @@
 import { useComputed, useSignal } from '@preact/signals';
-import { countUpTo, type ListedRow } from '../animation.js';
-import { useRowWindow } from './row-window.js';
-import * as state from './state.js';
+import { countUpTo, type ListedRow } from '../animation.ts';
+import { useRowWindow } from './row-window.ts';
+import * as state from './state.ts';
 
 const { moment } = state;
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Answer } from '../animation.js';
-import type { SweepOutcome, SweepRequest } from '../simulation/sweep.js';
-import { address } from './simulator.js';
+import type { Answer } from '../animation.ts';
+import type { SweepOutcome, SweepRequest } from '../simulation/sweep.ts';
+import { address } from './simulator.ts';
 
 export interface Sweeping {
   /** The fraction of the seeds that have run, or null unless the sweep is running. */

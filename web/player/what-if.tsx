@@ -1,17 +1,17 @@
 import { useSignal } from '@preact/signals';
-import { isEditable, type Order } from '../../src/report/page/opening.js';
-import { plant } from '../branch/branch.js';
-import { SaveBranch } from '../branch/save.js';
-import { Changes } from './changes.js';
-import { Export } from './export.js';
-import { ShowFigures } from './figures.js';
-import { help } from './help.js';
-import { chosenSeed } from './order.js';
-import { Picture } from './pictures/canvas.js';
-import { drawBefore } from './pictures/overview.js';
-import { run } from './simulator.js';
-import { Speed } from './speed.js';
-import * as state from './state.js';
+import { isEditable, type Order } from '../../src/report/page/opening.ts';
+import { plant } from '../branch/branch.ts';
+import { SaveBranch } from '../branch/save.tsx';
+import { Changes } from './changes.tsx';
+import { Export } from './export.tsx';
+import { ShowFigures } from './figures.tsx';
+import { help } from './help.tsx';
+import { chosenSeed } from './order.ts';
+import { Picture } from './pictures/canvas.tsx';
+import { drawBefore } from './pictures/overview.ts';
+import { run } from './simulator.ts';
+import { Speed } from './speed.tsx';
+import * as state from './state.ts';
 
 const { animation, order } = state;
 

@@ -1,9 +1,9 @@
 // Keeps the address and the screen alike, so that Back, reload and a copied address all show what the user saw.
 import { batch, effect, signal } from '@preact/signals';
-import { forgetBranch, isBusy } from '../branch/branch.js';
-import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
-import { draft, change as editLogs } from '../editor/draft.js';
-import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
+import { forgetBranch, isBusy } from '../branch/branch.ts';
+import { keepUndo, pauseUndo } from '../branch/kept-undo.ts';
+import { draft, change as editLogs } from '../editor/draft.ts';
+import { draftSuffix, linkedDraft } from '../editor/linked-draft.ts';
 import {
   currentEntry,
   followEntries,
@@ -11,11 +11,11 @@ import {
   pushEntry,
   remember,
   replaceAddress,
-} from '../player/entries.js';
-import { followedLink, link, linkTo, linkToRequest } from '../player/link.js';
-import { close, open } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { presenting } from '../player/viewport.js';
+} from '../player/entries.ts';
+import { followedLink, link, linkTo, linkToRequest } from '../player/link.ts';
+import { close, open } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { presenting } from '../player/viewport.ts';
 import {
   currentOrder,
   exampleWith,
@@ -25,8 +25,8 @@ import {
   text,
   textOfRun,
   writtenOrder,
-} from './desk.js';
-import { pack, unpack } from './packed.js';
+} from './desk.ts';
+import { pack, unpack } from './packed.ts';
 
 /** The scenario of a first visit. Its lines are short enough for the editor not to wrap them. */
 const FIRST_SCENARIO = `scenario: leader-crash

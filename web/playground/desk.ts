@@ -1,16 +1,16 @@
 // The state of the playground: the editor's text, and the planted bug and changes that the player applies to it. The
 // run, the sweep and the address all derive from these.
 import { computed, signal } from '@preact/signals';
-import { type ScenarioText, textsOf } from '../../src/core/scenario/text/scenario-text.js';
-import type { Order, RunOpening } from '../../src/report/page/opening.js';
-import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
-import { forgetAnswer, makeRoomForRun } from '../editor/draft.js';
-import { EDITED_FILE, orderOf } from '../player/order.js';
-import { open } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import type { SweepRequest } from '../simulation/sweep.js';
-import { saveDraft } from './drafts.js';
-import type { Schema } from './schema.js';
+import { type ScenarioText, textsOf } from '../../src/core/scenario/text/scenario-text.ts';
+import type { Order, RunOpening } from '../../src/report/page/opening.ts';
+import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.ts';
+import { forgetAnswer, makeRoomForRun } from '../editor/draft.ts';
+import { EDITED_FILE, orderOf } from '../player/order.ts';
+import { open } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import type { SweepRequest } from '../simulation/sweep.ts';
+import { saveDraft } from './drafts.ts';
+import type { Schema } from './schema.ts';
 
 export type Shelf = Embedded<Schema>;
 

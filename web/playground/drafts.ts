@@ -1,4 +1,4 @@
-import { keyOf, keysWith, load, remove, save } from '../storage.js';
+import { keyOf, keysWith, load, remove, save } from '../storage.ts';
 
 /** A text that the user has written. */
 export interface Draft {

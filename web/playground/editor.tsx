@@ -8,8 +8,8 @@ import { tags } from '@lezer/highlight';
 import { effect } from '@preact/signals';
 import { basicSetup } from 'codemirror';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Problem } from '../../src/core/scenario/text/problem.js';
-import { aboutField, choicesAt, placeIn, type Schema } from './schema.js';
+import type { Problem } from '../../src/core/scenario/text/problem.ts';
+import { aboutField, choicesAt, placeIn, type Schema } from './schema.ts';
 
 interface Props {
   readonly text: { readonly value: string };

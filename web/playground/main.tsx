@@ -1,9 +1,9 @@
 import { render } from 'preact';
-import { begin } from '../player/begin.js';
-import { hasSite } from '../player/state.js';
-import { unzipped } from '../player/unzipped.js';
-import type { Shelf } from './desk.js';
-import { Playground } from './playground.js';
+import { begin } from '../player/begin.ts';
+import { hasSite } from '../player/state.ts';
+import { unzipped } from '../player/unzipped.ts';
+import type { Shelf } from './desk.ts';
+import { Playground } from './playground.tsx';
 
 begin();
 hasSite.value = true;

@@ -1,6 +1,6 @@
-import { navigate } from './address.js';
-import { exampleWith, type Shelf, text } from './desk.js';
-import { type Draft, deleteDraft, drafts } from './drafts.js';
+import { navigate } from './address.ts';
+import { exampleWith, type Shelf, text } from './desk.ts';
+import { type Draft, deleteDraft, drafts } from './drafts.ts';
 
 /** Chooses one of the user's drafts or an example. */
 export function Picker({ shelf }: { readonly shelf: Shelf }) {

@@ -1,13 +1,13 @@
 import { useCallback, useEffect } from 'preact/hooks';
-import type { Order, RunOpening } from '../../src/report/page/opening.js';
-import { plant } from '../branch/branch.js';
-import { chosenSeed } from '../player/order.js';
-import { Player } from '../player/player.js';
-import { LinkToScreen } from '../player/share.js';
-import { findProblems } from '../player/simulator.js';
-import * as state from '../player/state.js';
-import { useSweep } from '../player/use-sweep.js';
-import type { SweepOutcome } from '../simulation/sweep.js';
+import type { Order, RunOpening } from '../../src/report/page/opening.ts';
+import { plant } from '../branch/branch.ts';
+import { chosenSeed } from '../player/order.ts';
+import { Player } from '../player/player.tsx';
+import { LinkToScreen } from '../player/share.tsx';
+import { findProblems } from '../player/simulator.ts';
+import * as state from '../player/state.ts';
+import { useSweep } from '../player/use-sweep.ts';
+import type { SweepOutcome } from '../simulation/sweep.ts';
 import {
   addEntry,
   addressesRead,
@@ -17,7 +17,7 @@ import {
   linkToScreen,
   showReport,
   wantsReport,
-} from './address.js';
+} from './address.ts';
 import {
   currentOrder,
   edit,
@@ -28,10 +28,10 @@ import {
   sourceOf,
   sweepRequest,
   text,
-} from './desk.js';
-import { Editor } from './editor.js';
-import { Picker } from './picker.js';
-import { SweepReport } from './sweep-report.js';
+} from './desk.ts';
+import { Editor } from './editor.tsx';
+import { Picker } from './picker.tsx';
+import { SweepReport } from './sweep-report.tsx';
 
 type Play = (choice?: Partial<Order>, around?: RunOpening['around']) => void;
 

@@ -1,6 +1,6 @@
-import { viewport } from '../player/viewport.js';
-import { Preformatted } from '../preformatted.js';
-import type { SeedGroup, SeedToWatch, SweepOutcome } from '../simulation/sweep.js';
+import { viewport } from '../player/viewport.ts';
+import { Preformatted } from '../preformatted.tsx';
+import type { SeedGroup, SeedToWatch, SweepOutcome } from '../simulation/sweep.ts';
 
 /** Below this window width, the report has shorter lines. */
 const WIDE_FROM = 1000;

@@ -1,6 +1,6 @@
-import type { CheckRow, ScenarioPage } from '../../src/report/page/sweep-page.js';
-import { Glyph } from './verdict.js';
-import { WatchedFigure, WithSeeds } from './watch.js';
+import type { CheckRow, ScenarioPage } from '../../src/report/page/sweep-page.ts';
+import { Glyph } from './verdict.tsx';
+import { WatchedFigure, WithSeeds } from './watch.tsx';
 
 /** The checks, the account of what was not checked, and the warnings. */
 export function Checks({ checks, passed, diagnostics }: ScenarioPage) {

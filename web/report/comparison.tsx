@@ -1,10 +1,10 @@
 import { useContext } from 'preact/hooks';
-import type { ComparedRow, ComparisonPage } from '../../src/report/page/comparison-page.js';
-import type { GateRow } from '../../src/report/reporters/command-report.js';
-import { Preformatted } from '../preformatted.js';
-import { Badge, byVerdict, Headline } from './verdict.js';
-import { ScenarioIndex, SeedButton, Sweep, WatchedFigure } from './watch.js';
-import { WideTable } from './wide-table.js';
+import type { ComparedRow, ComparisonPage } from '../../src/report/page/comparison-page.ts';
+import type { GateRow } from '../../src/report/reporters/command-report.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { Badge, byVerdict, Headline } from './verdict.tsx';
+import { ScenarioIndex, SeedButton, Sweep, WatchedFigure } from './watch.tsx';
+import { WideTable } from './wide-table.tsx';
 
 const width = 180;
 const height = 40;

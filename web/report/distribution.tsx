@@ -1,6 +1,6 @@
-import { duration, plural } from '../../src/core/base/text/quantities.js';
-import type { Distribution } from '../../src/report/page/distribution.js';
-import { Glyph } from './verdict.js';
+import { duration, plural } from '../../src/core/base/text/quantities.ts';
+import type { Distribution } from '../../src/report/page/distribution.ts';
+import { Glyph } from './verdict.tsx';
 
 /** Heights in pixels. Horizontal positions are percentages, so the text keeps its size at any width. */
 const HEIGHT = 236;

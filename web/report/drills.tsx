@@ -1,9 +1,9 @@
 import { Fragment } from 'preact';
-import type { DrillsPage } from '../../src/report/page/drills-page.js';
-import type { ScenarioPage } from '../../src/report/page/sweep-page.js';
-import { Glyph } from './verdict.js';
-import { ScenarioIndex, WatchedFigure } from './watch.js';
-import { WideTable } from './wide-table.js';
+import type { DrillsPage } from '../../src/report/page/drills-page.ts';
+import type { ScenarioPage } from '../../src/report/page/sweep-page.ts';
+import { Glyph } from './verdict.tsx';
+import { ScenarioIndex, WatchedFigure } from './watch.tsx';
+import { WideTable } from './wide-table.tsx';
 
 interface DrillsProps {
   readonly drills: DrillsPage;

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import type { FailurePage } from '../../src/report/page/failure-page.js';
-import { Preformatted } from '../preformatted.js';
-import { SpaceTime } from './space-time.js';
+import type { FailurePage } from '../../src/report/page/failure-page.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { SpaceTime } from './space-time.tsx';
 
 /**
  * Shows how a seed failed. If only the sweep missed an expectation, the seed is an example and is not marked as failed.

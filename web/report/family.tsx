@@ -1,8 +1,8 @@
-import type { FamilyPage } from '../../src/report/page/family-page.js';
-import type { ScenarioPage } from '../../src/report/page/sweep-page.js';
-import { Badge, Glyph } from './verdict.js';
-import { ScenarioIndex, WatchedFigure } from './watch.js';
-import { WideTable } from './wide-table.js';
+import type { FamilyPage } from '../../src/report/page/family-page.ts';
+import type { ScenarioPage } from '../../src/report/page/sweep-page.ts';
+import { Badge, Glyph } from './verdict.tsx';
+import { ScenarioIndex, WatchedFigure } from './watch.tsx';
+import { WideTable } from './wide-table.tsx';
 
 /** Compares the variants and the matrix of a file, with one column for each scenario. */
 export function Family({

@@ -1,8 +1,8 @@
-import type { FiguresPage, FigureTable, Remark } from '../../src/report/page/figures-page.js';
-import { DistributionChart } from './distribution.js';
-import { ResponsesChart } from './responses.js';
-import { WatchedFigure } from './watch.js';
-import { WideTable } from './wide-table.js';
+import type { FiguresPage, FigureTable, Remark } from '../../src/report/page/figures-page.ts';
+import { DistributionChart } from './distribution.tsx';
+import { ResponsesChart } from './responses.tsx';
+import { WatchedFigure } from './watch.tsx';
+import { WideTable } from './wide-table.tsx';
 
 /** The figures of the terminal's report, and the distributions of the durations. */
 export function Figures({ service, responses, distributions, tables, remarks }: FiguresPage) {

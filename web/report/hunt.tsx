@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { FindingPage, HuntPage } from '../../src/report/page/hunt-page.js';
-import { findingKey } from '../player/linked-run.js';
-import { Preformatted } from '../preformatted.js';
-import { Explanation } from './failure.js';
-import { leaveReport, restorePlace } from './place.js';
-import { Badge, Headline } from './verdict.js';
+import type { FindingPage, HuntPage } from '../../src/report/page/hunt-page.ts';
+import { findingKey } from '../player/linked-run.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { Explanation } from './failure.tsx';
+import { leaveReport, restorePlace } from './place.ts';
+import { Badge, Headline } from './verdict.tsx';
 
 /** The report of `hunt`. */
 export function HuntReport({ hunt }: { readonly hunt: HuntPage }) {

@@ -1,11 +1,11 @@
 // Opening a run from a report removes the later entries of the browser's history. The tab's storage therefore lists the
 // entries that have the user's work, and Undo leads back through them. An entry's address describes all of that work.
 import { signal } from '@preact/signals';
-import type { Order } from '../../src/report/page/opening.js';
-import { currentEntry, type Entry, resumeEntry } from '../player/entries.js';
-import { linkTo, parametersOf } from '../player/link.js';
-import * as state from '../player/state.js';
-import { keyOfPage, loadInTab, saveInTab } from '../storage.js';
+import type { Order } from '../../src/report/page/opening.ts';
+import { currentEntry, type Entry, resumeEntry } from '../player/entries.ts';
+import { linkTo, parametersOf } from '../player/link.ts';
+import * as state from '../player/state.ts';
+import { keyOfPage, loadInTab, saveInTab } from '../storage.ts';
 
 /** The parameters that only choose what the user watches. */
 const VIEWING = ['run', 'seed', 'at', 'row', 'told', 'last', 'details'];

@@ -1,5 +1,5 @@
 // A report and its runs are entries of the browser's history, and each remembers the reader's place in the report.
-import { remember } from '../player/entries.js';
+import { remember } from '../player/entries.ts';
 
 interface Place {
   readonly top: number;

@@ -1,15 +1,15 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import type { SweepPage } from '../../src/report/page/sweep-page.js';
-import { Comparison } from './comparison.js';
-import { Drills } from './drills.js';
-import { Family } from './family.js';
-import { Hunt } from './hunt.js';
-import { restorePlace } from './place.js';
-import { FoldedScenario, Introduction, Results } from './scenario.js';
-import { Badge, byVerdict, Headline } from './verdict.js';
-import { Sweep } from './watch.js';
-import { WideTable } from './wide-table.js';
+import type { SweepPage } from '../../src/report/page/sweep-page.ts';
+import { Comparison } from './comparison.tsx';
+import { Drills } from './drills.tsx';
+import { Family } from './family.tsx';
+import { Hunt } from './hunt.tsx';
+import { restorePlace } from './place.ts';
+import { FoldedScenario, Introduction, Results } from './scenario.tsx';
+import { Badge, byVerdict, Headline } from './verdict.tsx';
+import { Sweep } from './watch.tsx';
+import { WideTable } from './wide-table.tsx';
 
 /** The report of a sweep. It begins with the verdict, and continues with whatever decided it. */
 export function Report({ sweep }: { readonly sweep: SweepPage }) {

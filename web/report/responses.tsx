@@ -1,5 +1,5 @@
-import { duration, figure } from '../../src/core/base/text/quantities.js';
-import type { Responses } from '../../src/report/counterexample/responses.js';
+import { duration, figure } from '../../src/core/base/text/quantities.ts';
+import type { Responses } from '../../src/report/counterexample/responses.ts';
 
 /** Heights in pixels. Horizontal positions are percentages, so the text keeps its size at any width. */
 const HEIGHT = 150;

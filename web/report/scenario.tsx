@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { plural, withCommas } from '../../src/core/base/text/quantities.js';
-import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
-import { reportedRun } from '../player/linked-run.js';
-import { Preformatted } from '../preformatted.js';
-import { CheckItems, Checks } from './checks.js';
-import { Failure } from './failure.js';
-import { Figures, Table } from './figures.js';
-import { Threshold } from './threshold.js';
-import { Badge } from './verdict.js';
-import { ScenarioIndex, SeedButton } from './watch.js';
+import { plural, withCommas } from '../../src/core/base/text/quantities.ts';
+import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.ts';
+import { reportedRun } from '../player/linked-run.ts';
+import { Preformatted } from '../preformatted.tsx';
+import { CheckItems, Checks } from './checks.tsx';
+import { Failure } from './failure.tsx';
+import { Figures, Table } from './figures.tsx';
+import { Threshold } from './threshold.tsx';
+import { Badge } from './verdict.tsx';
+import { ScenarioIndex, SeedButton } from './watch.tsx';
 
 interface Props {
   readonly scenario: ScenarioPage;

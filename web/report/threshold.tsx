@@ -1,6 +1,6 @@
-import type { ThresholdPlot } from '../../src/report/threshold.js';
-import { Badge } from './verdict.js';
-import { WideTable } from './wide-table.js';
+import type { ThresholdPlot } from '../../src/report/threshold.ts';
+import { Badge } from './verdict.tsx';
+import { WideTable } from './wide-table.tsx';
 
 /** The answer of `find`, and the values that the search tried. */
 export function Threshold({ answer, reason, confirmation, headings, rows }: ThresholdPlot) {

@@ -1,11 +1,11 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { asSeconds } from '../../src/core/base/text/written-durations.js';
-import type { Sighting } from '../../src/report/page/extremes.js';
-import { passagesOf } from '../../src/report/page/named-seeds.js';
-import type { SweepPage } from '../../src/report/page/sweep-page.js';
-import { reportedRun } from '../player/linked-run.js';
-import { leaveReport } from './place.js';
+import { asSeconds } from '../../src/core/base/text/written-durations.ts';
+import type { Sighting } from '../../src/report/page/extremes.ts';
+import { passagesOf } from '../../src/report/page/named-seeds.ts';
+import type { SweepPage } from '../../src/report/page/sweep-page.ts';
+import { reportedRun } from '../player/linked-run.ts';
+import { leaveReport } from './place.ts';
 
 /** The sweep whose seeds the page can play. The report of `compare` has none. */
 export const Sweep = createContext<SweepPage | null>(null);

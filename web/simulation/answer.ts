@@ -1,9 +1,9 @@
-import { withoutPause } from '../../src/core/runner/turns.js';
-import { type LoadInput, loadScenarios } from '../../src/core/scenario/load.js';
-import { documentOf } from '../../src/core/scenario/text/document.js';
-import type { Order } from '../../src/report/page/opening.js';
-import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.js';
-import { type EditedServer, scenarioWithLogs } from '../../src/tools/explore/interactive/edited-logs.js';
+import { withoutPause } from '../../src/core/runner/turns.ts';
+import { type LoadInput, loadScenarios } from '../../src/core/scenario/load.ts';
+import { documentOf } from '../../src/core/scenario/text/document.ts';
+import type { Order } from '../../src/report/page/opening.ts';
+import { type Answer, type Asked, answerQuestion } from '../../src/tools/explore/answer-question.ts';
+import { type EditedServer, scenarioWithLogs } from '../../src/tools/explore/interactive/edited-logs.ts';
 
 export interface LogsQuestion {
   /** The run whose logs were edited. */

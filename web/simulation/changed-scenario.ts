@@ -1,6 +1,6 @@
-import type { LoadInput } from '../../src/core/scenario/load.js';
-import { type Document, documentOf, writeDocument } from '../../src/core/scenario/text/document.js';
-import type { Order } from '../../src/report/page/opening.js';
+import type { LoadInput } from '../../src/core/scenario/load.ts';
+import { type Document, documentOf, writeDocument } from '../../src/core/scenario/text/document.ts';
+import type { Order } from '../../src/report/page/opening.ts';
 
 /** Writes a whole scenario for one run, with its variant, planted bug, changes and seed. */
 export function changedScenario(input: LoadInput, seed: Order['seed']): string | undefined {

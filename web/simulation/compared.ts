@@ -1,7 +1,7 @@
-import type { PicturedMessage } from '../../src/core/protocol/picture.js';
-import type { TraceRow } from '../../src/core/runner/result.js';
-import { startsHandler } from '../../src/report/counterexample/trace-context.js';
-import type { ComparedEntry } from '../animation.js';
+import type { PicturedMessage } from '../../src/core/protocol/picture.ts';
+import type { TraceRow } from '../../src/core/runner/result.ts';
+import { startsHandler } from '../../src/report/counterexample/trace-context.ts';
+import type { ComparedEntry } from '../animation.ts';
 
 /** The rows in which a vote of the same election is sought. */
 const RECENT_ROWS = 2_000;

@@ -1,6 +1,6 @@
-import * as splitbrain from '../../src/api/index.js';
-import type { ProtocolDefinition } from '../../src/core/protocol/definition.js';
-import type { CarriedModules } from '../../src/report/page/opening.js';
+import * as splitbrain from '../../src/api/index.ts';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import type { CarriedModules } from '../../src/report/page/opening.ts';
 
 const addressOf = (code: string) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 

@@ -1,7 +1,7 @@
-import type { RunViolation, TraceRow } from '../../src/core/runner/result.js';
-import { operationInWords } from '../../src/report/counterexample/narrate.js';
-import { valueInWords } from '../../src/report/counterexample/states.js';
-import type { Operation } from '../animation.js';
+import type { RunViolation, TraceRow } from '../../src/core/runner/result.ts';
+import { operationInWords } from '../../src/report/counterexample/narrate.ts';
+import { valueInWords } from '../../src/report/counterexample/states.ts';
+import type { Operation } from '../animation.ts';
 
 const outcomes = { ok: 'done', fail: 'refused', info: 'lost' } as const;
 

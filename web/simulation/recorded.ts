@@ -1,12 +1,12 @@
-import { faultNamed } from '../../src/core/faults/traits.js';
-import type { TraceRow } from '../../src/core/runner/result.js';
-import { startsStep } from '../../src/report/diagnosis/step.js';
-import { byName } from '../../src/report/faults-in-words.js';
-import type { RecordedRun } from '../../src/report/page/recorded-run.js';
-import type { FaultBand } from '../animation.js';
-import type { Recorded } from './record.js';
-import { linksOf, readingOf } from './trace-reading.js';
-import { TracedNode } from './traced-node.js';
+import { faultNamed } from '../../src/core/faults/traits.ts';
+import type { TraceRow } from '../../src/core/runner/result.ts';
+import { startsStep } from '../../src/report/diagnosis/step.ts';
+import { byName } from '../../src/report/faults-in-words.ts';
+import type { RecordedRun } from '../../src/report/page/recorded-run.ts';
+import type { FaultBand } from '../animation.ts';
+import type { Recorded } from './record.ts';
+import { linksOf, readingOf } from './trace-reading.ts';
+import { TracedNode } from './traced-node.ts';
 
 /** Unpacks `Order.recording`. */
 export async function unpackRecording(packed: string): Promise<{ run: RecordedRun; rows: readonly TraceRow[] }> {

@@ -1,11 +1,11 @@
-import { resultOfSeed } from '../../src/core/runner/sweep/sweep.js';
-import type { Scenario } from '../../src/core/scenario/scenario.js';
-import type { ScheduleFile } from '../../src/report/page/opening.js';
-import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
-import { replayFileCommand } from '../../src/report/reproduce.js';
-import { scheduledScenario } from '../../src/tools/explore/explored-scenario.js';
-import { SchedulePlayer } from '../../src/tools/explore/replay/play.js';
-import { type Recorded, Recorder } from './record.js';
+import { resultOfSeed } from '../../src/core/runner/sweep/sweep.ts';
+import type { Scenario } from '../../src/core/scenario/scenario.ts';
+import type { ScheduleFile } from '../../src/report/page/opening.ts';
+import { outcomeOfSchedule } from '../../src/report/page/outcome.ts';
+import { replayFileCommand } from '../../src/report/reproduce.ts';
+import { scheduledScenario } from '../../src/tools/explore/explored-scenario.ts';
+import { SchedulePlayer } from '../../src/tools/explore/replay/play.ts';
+import { type Recorded, Recorder } from './record.ts';
 
 /** Executes a saved schedule, and records it for the player. */
 export function recordSchedule(written: Scenario, schedule: ScheduleFile): Recorded {

@@ -1,15 +1,15 @@
-import { faultNamed } from '../../src/core/faults/traits.js';
-import type { RunViolation, TraceRow } from '../../src/core/runner/result.js';
-import { wordsOf } from '../../src/report/counterexample/counterexample.js';
-import { notationOf } from '../../src/report/counterexample/notation.js';
-import { stallStartOf } from '../../src/report/diagnosis/stall-start.js';
-import type { ShownPeriod } from '../../src/report/measured-periods.js';
-import { captionsOf } from '../../src/report/narration/captions.js';
-import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
-import { type FaultBand, isOfNode, type Link } from '../animation.js';
-import { columnsOf } from './columns.js';
-import { comparedEntries, deliveryBehind } from './compared.js';
-import { answersOf, operationsOf } from './operations.js';
+import { faultNamed } from '../../src/core/faults/traits.ts';
+import type { RunViolation, TraceRow } from '../../src/core/runner/result.ts';
+import { wordsOf } from '../../src/report/counterexample/counterexample.ts';
+import { notationOf } from '../../src/report/counterexample/notation.ts';
+import { stallStartOf } from '../../src/report/diagnosis/stall-start.ts';
+import type { ShownPeriod } from '../../src/report/measured-periods.ts';
+import { captionsOf } from '../../src/report/narration/captions.ts';
+import type { TraceSetting } from '../../src/report/traces/trace-setting.ts';
+import { type FaultBand, isOfNode, type Link } from '../animation.ts';
+import { columnsOf } from './columns.ts';
+import { comparedEntries, deliveryBehind } from './compared.ts';
+import { answersOf, operationsOf } from './operations.ts';
 
 interface Outcome {
   readonly violations: readonly RunViolation[];

@@ -1,7 +1,7 @@
-import type { TraceRow } from '../../src/core/runner/result.js';
-import { Recording } from '../../src/report/player/recording.js';
-import { fileRecordOf, undoneIn } from '../../src/report/processes/file-records.js';
-import type { Actor } from '../animation.js';
+import type { TraceRow } from '../../src/core/runner/result.ts';
+import { Recording } from '../../src/report/player/recording.ts';
+import { fileRecordOf, undoneIn } from '../../src/report/processes/file-records.ts';
+import type { Actor } from '../animation.ts';
 
 /** An unsynced write, and how to reverse it. */
 interface Write {

@@ -1,19 +1,19 @@
 // The public functions, which refuse unknown options. Commands pass further flags, so they call the unwrapped ones.
 
-import { refuseUnknownOptions, withOptions } from '../../core/options/known-options.js';
-import * as shards from '../../operations/merge.js';
-import { CHANGE_OPTIONS, SWEEP_OPTIONS, WORK_OPTIONS } from '../../operations/options.js';
-import * as runs from '../../operations/run.js';
-import * as shrinking from '../../operations/shrink.js';
-import * as validation from '../../operations/validate.js';
-import * as histories from '../../tools/check/node/index.js';
-import * as comparisons from '../../tools/compare/node/index.js';
-import * as searches from '../../tools/explore/node/index.js';
-import * as hunts from '../../tools/hunt/node/index.js';
-import * as huntShards from '../../tools/hunt/node/merge.js';
-import * as labs from '../../tools/labs/node/create-lab.js';
-import * as grades from '../../tools/labs/node/grade.js';
-import * as replays from '../../tools/replay/node/index.js';
+import { refuseUnknownOptions, withOptions } from '../../core/options/known-options.ts';
+import * as shards from '../../operations/merge.ts';
+import { CHANGE_OPTIONS, SWEEP_OPTIONS, WORK_OPTIONS } from '../../operations/options.ts';
+import * as runs from '../../operations/run.ts';
+import * as shrinking from '../../operations/shrink.ts';
+import * as validation from '../../operations/validate.ts';
+import * as histories from '../../tools/check/node/index.ts';
+import * as comparisons from '../../tools/compare/node/index.ts';
+import * as searches from '../../tools/explore/node/index.ts';
+import * as hunts from '../../tools/hunt/node/index.ts';
+import * as huntShards from '../../tools/hunt/node/merge.ts';
+import * as labs from '../../tools/labs/node/create-lab.ts';
+import * as grades from '../../tools/labs/node/grade.ts';
+import * as replays from '../../tools/replay/node/index.ts';
 
 const WORK = [...WORK_OPTIONS, 'painter'];
 const ONE_SEED = [...WORK, ...CHANGE_OPTIONS, 'seed', 'strict', 'timeBudget'];

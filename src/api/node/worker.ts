@@ -1,9 +1,9 @@
 /** The entry point of a worker process. */
 
-import { basicJobs } from '../../operations/workers/pool/jobs.js';
-import { serveJobs } from '../../operations/workers/pool/worker.js';
-import { checkJobs } from '../../tools/check/node/jobs.js';
-import { exploreJobs } from '../../tools/explore/node/jobs.js';
-import { huntJobs } from '../../tools/hunt/node/jobs.js';
+import { basicJobs } from '../../operations/workers/pool/jobs.ts';
+import { serveJobs } from '../../operations/workers/pool/worker.ts';
+import { checkJobs } from '../../tools/check/node/jobs.ts';
+import { exploreJobs } from '../../tools/explore/node/jobs.ts';
+import { huntJobs } from '../../tools/hunt/node/jobs.ts';
 
 serveJobs({ ...basicJobs, ...huntJobs, ...exploreJobs, ...checkJobs });

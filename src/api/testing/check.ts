@@ -1,29 +1,29 @@
 // The public types include the fields that this module adds to them.
-import '../../programs/index.js';
+import '../../programs/index.ts';
 
-import { invocation, PROGRAM } from '../../core/base/text/commands.js';
-import { withoutSecrets } from '../../core/base/text/secrets.js';
-import { version } from '../../core/base/version.js';
-import { refuseUnknownOptions } from '../../core/options/known-options.js';
-import { NothingSelected, UsageError } from '../../core/options/usage-error.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { MemoryStore } from '../../core/runner/sweep/sweep.js';
-import { commandVerdict, hasCounterexample } from '../../core/verdicts/verdicts.js';
-import { projectCommand } from '../../io/invocation.js';
-import { reloadProtocols, userCode } from '../../io/load-settings.js';
-import { pathOrSource, type ScenarioInput } from '../../operations/load/select.js';
-import { SWEEP_OPTIONS } from '../../operations/options.js';
-import { passOnWarnings } from '../../operations/result-warnings.js';
-import type { OutputOptions } from '../../operations/store/formats/artifact.js';
-import { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.js';
-import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.js';
-import { type PreparedSweep, type SweepOptions, withSweep } from '../../operations/sweep.js';
-import { explainFailures } from '../../operations/sweeps/explain-failures.js';
-import { plainPainter } from '../../report/painter.js';
-import { jsonReport } from '../../report/reporters/json.js';
-import { skippedLines } from '../../report/skipped.js';
-import { defaultReport } from '../../report/terminal/default-report.js';
-import { printWarning } from './remarks.js';
+import { invocation, PROGRAM } from '../../core/base/text/commands.ts';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
+import { version } from '../../core/base/version.ts';
+import { refuseUnknownOptions } from '../../core/options/known-options.ts';
+import { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { MemoryStore } from '../../core/runner/sweep/sweep.ts';
+import { commandVerdict, hasCounterexample } from '../../core/verdicts/verdicts.ts';
+import { projectCommand } from '../../io/invocation.ts';
+import { reloadProtocols, userCode } from '../../io/load-settings.ts';
+import { pathOrSource, type ScenarioInput } from '../../operations/load/select.ts';
+import { SWEEP_OPTIONS } from '../../operations/options.ts';
+import { passOnWarnings } from '../../operations/result-warnings.ts';
+import type { OutputOptions } from '../../operations/store/formats/artifact.ts';
+import { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.ts';
+import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.ts';
+import { type PreparedSweep, type SweepOptions, withSweep } from '../../operations/sweep.ts';
+import { explainFailures } from '../../operations/sweeps/explain-failures.ts';
+import { plainPainter } from '../../report/painter.ts';
+import { jsonReport } from '../../report/reporters/json.ts';
+import { skippedLines } from '../../report/skipped.ts';
+import { defaultReport } from '../../report/terminal/default-report.ts';
+import { printWarning } from './remarks.ts';
 
 export type { CheckedScenario };
 

@@ -1,7 +1,7 @@
 // The export `splitbrain/postgres`. In a simulated process, the bundler substitutes the server for this module.
-import type { AsyncNode, PostgresOptions } from '../../programs/index.js';
+import type { AsyncNode, PostgresOptions } from '../../programs/index.ts';
 
-export type { AsyncNode, PostgresOptions } from '../../programs/index.js';
+export type { AsyncNode, PostgresOptions } from '../../programs/index.ts';
 
 /**
  * Returns the main function of a PostgreSQL server. The project must have `@electric-sql/pglite` installed.

@@ -1,7 +1,7 @@
-import { withoutSecrets } from '../../core/base/text/secrets.js';
-import type { Diagnostic } from '../../core/runner/result.js';
-import { isShownAfterPass } from '../../report/reporters/gate.js';
-import { diagnosticText } from '../../report/terminal/verdict.js';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
+import type { Diagnostic } from '../../core/runner/result.ts';
+import { isShownAfterPass } from '../../report/reporters/gate.ts';
+import { diagnosticText } from '../../report/terminal/verdict.ts';
 
 export function printWarning(text: string): void {
   console.warn(withoutSecrets(text));

@@ -1,8 +1,8 @@
 import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/index.js';
-import { check, ScenarioError } from './check.js';
-import { leaveToRemarks, printRemarks } from './remarks.js';
+import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/index.ts';
+import { check, ScenarioError } from './check.ts';
+import { leaveToRemarks, printRemarks } from './remarks.ts';
 
 export const TIMEOUT_MS = 120_000;
 const SEEDS = 20;

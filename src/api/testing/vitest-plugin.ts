@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { AnyNode } from 'acorn';
-import { forwardSlashes, isFile } from '../../io/files.js';
-import { dependenciesOf, scenarioFiles } from '../../operations/load/project/dependencies.js';
+import { forwardSlashes, isFile } from '../../io/files.ts';
+import { dependenciesOf, scenarioFiles } from '../../operations/load/project/dependencies.ts';
 
 const ENTRY_POINTS = ['splitbrain/vitest', 'splitbrain/check', 'splitbrain/node'];
 

@@ -1,21 +1,21 @@
 import { describe, it } from 'vitest';
-import { NothingSelected, UsageError } from '../../core/options/usage-error.js';
-import type { Diagnostic } from '../../core/runner/result.js';
-import { parseChanges } from '../../operations/load/changes.js';
-import { applyFilter, filterOf } from '../../operations/load/filter.js';
-import { pathOrSource, type ScenarioInput, selectScenarios } from '../../operations/load/select.js';
-import type { SimulationBody, SimulationSetup } from '../../programs/index.js';
-import { skipText } from '../../report/skipped.js';
-import { type CheckOptions, check, pathOf } from './check.js';
-import { leaveToRemarks, printRemarks } from './remarks.js';
-import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
+import { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
+import type { Diagnostic } from '../../core/runner/result.ts';
+import { parseChanges } from '../../operations/load/changes.ts';
+import { applyFilter, filterOf } from '../../operations/load/filter.ts';
+import { pathOrSource, type ScenarioInput, selectScenarios } from '../../operations/load/select.ts';
+import type { SimulationBody, SimulationSetup } from '../../programs/index.ts';
+import { skipText } from '../../report/skipped.ts';
+import { type CheckOptions, check, pathOf } from './check.ts';
+import { leaveToRemarks, printRemarks } from './remarks.ts';
+import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.ts';
 
 export type {
   HostProgram,
   Simulated,
   SimulationBody,
   SimulationSetup,
-} from '../../programs/index.js';
+} from '../../programs/index.ts';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {

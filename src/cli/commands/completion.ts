@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { UsageError } from '../../core/options/usage-error.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { print } from '../output/terminal.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { print } from '../output/terminal.ts';
 
 /**
  * The completion script for each shell. The scripts request candidates from splitbrain, so they never become outdated.
@@ -89,15 +89,15 @@ function flagsOf(command: Command): readonly string[] {
 }
 
 async function namesOf(kind: string | null): Promise<readonly string[]> {
-  const { catalogue } = await import('../catalogue.js');
+  const { catalogue } = await import('../catalogue.ts');
   return catalogue().flatMap((entry) => (kind === null || entry.kind === kind ? [entry.name] : []));
 }
 
 async function valuesOf(option: string, flags: string, command: string): Promise<readonly string[]> {
   if (command === 'maelstrom' && option === 'workload')
-    return Object.keys((await import('../../core/workloads/maelstrom/generators.js')).generators);
+    return Object.keys((await import('../../core/workloads/maelstrom/generators.ts')).generators);
   if (command === 'grade' && option === 'reporter')
-    return Object.keys((await import('../../tools/labs/report/formats.js')).gradeFormats);
+    return Object.keys((await import('../../tools/labs/report/formats.ts')).gradeFormats);
   if (['bug', 'reporter', 'protocol', 'workload'].includes(option)) return namesOf(`${option}s`);
   if (option === 'trend') return namesOf('metrics');
   return /file|directory|report/i.test(flags) ? [FILES] : [];
@@ -106,12 +106,12 @@ async function valuesOf(option: string, flags: string, command: string): Promise
 async function argumentsOf(command: string, word: string): Promise<readonly string[]> {
   if (command === 'completion') return Object.keys(SCRIPTS);
   if (command === 'explain') return namesOf(null);
-  if (command === 'list') return [...(await import('../catalogue.js')).kinds, 'scenarios'];
+  if (command === 'list') return [...(await import('../catalogue.ts')).kinds, 'scenarios'];
   // Bundled scenarios are suggested only after the user has typed a prefix, because hundreds of them would hide the
   // user's own files.
   if (!['run', 'replay', 'view', 'shrink', 'explore', 'validate', 'hunt'].includes(command) || word.length < 2)
     return [FILES];
-  const { bundledNames, bundledPaths } = await import('../../io/bundled-paths.js');
+  const { bundledNames, bundledPaths } = await import('../../io/bundled-paths.ts');
   const paths = word.startsWith('scenarios/') && !existsSync('scenarios') ? bundledPaths() : [];
   return [FILES, ...(command === 'hunt' ? await namesOf('protocols') : []), ...bundledNames().keys(), ...paths];
 }

@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { invocation } from '../../core/base/text/commands.js';
-import { editDistance, isMisspelling } from '../../core/base/text/nearest.js';
-import { isLatency, LATENCY } from '../../core/metrics/availability/operation-latency.js';
-import { expressedElsewhere, isInexact, synonymOf } from '../../core/options/synonyms.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { isProtocolFile } from '../../core/scenario/registry.js';
-import { mixes } from '../../core/scenario/sections/faults/mixes.js';
-import { STATISTIC_PATTERN } from '../../core/scenario/sections/metric-bounds.js';
-import { nameMeant } from '../../core/scenario/sections/metric-words.js';
-import { loadProtocol } from '../../operations/load/load-protocol.js';
-import { SYSTEM_FILE, systemCallReference } from '../../programs/node.js';
-import { raft } from '../../protocols/consensus/raft/index.js';
-import type { Painter } from '../../report/painter.js';
-import { paragraph } from '../../report/terminal/text.js';
+import { invocation } from '../../core/base/text/commands.ts';
+import { editDistance, isMisspelling } from '../../core/base/text/nearest.ts';
+import { isLatency, LATENCY } from '../../core/metrics/availability/operation-latency.ts';
+import { expressedElsewhere, isInexact, synonymOf } from '../../core/options/synonyms.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { isProtocolFile } from '../../core/scenario/registry.ts';
+import { mixes } from '../../core/scenario/sections/faults/mixes.ts';
+import { STATISTIC_PATTERN } from '../../core/scenario/sections/metric-bounds.ts';
+import { nameMeant } from '../../core/scenario/sections/metric-words.ts';
+import { loadProtocol } from '../../operations/load/load-protocol.ts';
+import { SYSTEM_FILE, systemCallReference } from '../../programs/node.ts';
+import { raft } from '../../protocols/consensus/raft/index.ts';
+import type { Painter } from '../../report/painter.ts';
+import { paragraph } from '../../report/terminal/text.ts';
 import {
   catalogue,
   describeSystem,
@@ -23,13 +23,13 @@ import {
   type Named,
   optionEntries,
   protocolsWith,
-} from '../catalogue.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.js';
-import { glossaryTerms } from '../glossary.js';
-import { createPainter } from '../output/painter.js';
-import { columnsOf, print } from '../output/terminal.js';
-import { entriesInText, reportEntries, symbolEntries } from '../report-words.js';
+} from '../catalogue.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.ts';
+import { glossaryTerms } from '../glossary.ts';
+import { createPainter } from '../output/painter.ts';
+import { columnsOf, print } from '../output/terminal.ts';
+import { entriesInText, reportEntries, symbolEntries } from '../report-words.ts';
 
 interface ExplainOptions {
   /** An additional protocol whose names can be explained. The examples use its roles and messages. */

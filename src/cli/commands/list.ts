@@ -1,15 +1,15 @@
-import { invocation } from '../../core/base/text/commands.js';
-import { jsonText } from '../../core/base/text/display.js';
-import { nearest } from '../../core/base/text/nearest.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { bundledScenarios } from '../../operations/load/bundled-scenarios.js';
-import { loadProtocol } from '../../operations/load/load-protocol.js';
-import type { Painter } from '../../report/painter.js';
-import { paragraph, widest } from '../../report/terminal/text.js';
-import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { createPainter } from '../output/painter.js';
-import { columnsOf, print } from '../output/terminal.js';
+import { invocation } from '../../core/base/text/commands.ts';
+import { jsonText } from '../../core/base/text/display.ts';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { bundledScenarios } from '../../operations/load/bundled-scenarios.ts';
+import { loadProtocol } from '../../operations/load/load-protocol.ts';
+import type { Painter } from '../../report/painter.ts';
+import { paragraph, widest } from '../../report/terminal/text.ts';
+import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { createPainter } from '../output/painter.ts';
+import { columnsOf, print } from '../output/terminal.ts';
 
 interface ListOptions {
   readonly json?: true;

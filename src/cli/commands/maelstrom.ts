@@ -1,14 +1,14 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import { outputDirOf } from '../../operations/store/formats/artifact.js';
-import type { LogFlags, TestFlags } from '../../tools/maelstrom/flags.js';
-import { logLines } from '../../tools/maelstrom/log.js';
-import { challengeNamed, scenarioText, withScenarioFile } from '../../tools/maelstrom/scenario-file.js';
-import { type ScenarioFields, translate } from '../../tools/maelstrom/translate.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { printFile, warn } from '../output/terminal.js';
-import type { RecordReader } from '../sweep/recording.js';
-import type { RunFlags } from '../sweep/run-flags.js';
-import { runOnce } from './run-modes.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { outputDirOf } from '../../operations/store/formats/artifact.ts';
+import type { LogFlags, TestFlags } from '../../tools/maelstrom/flags.ts';
+import { logLines } from '../../tools/maelstrom/log.ts';
+import { challengeNamed, scenarioText, withScenarioFile } from '../../tools/maelstrom/scenario-file.ts';
+import { type ScenarioFields, translate } from '../../tools/maelstrom/translate.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { printFile, warn } from '../output/terminal.ts';
+import type { RecordReader } from '../sweep/recording.ts';
+import type { RunFlags } from '../sweep/run-flags.ts';
+import { runOnce } from './run-modes.ts';
 
 interface SharedFlags extends RunFlags, LogFlags {
   readonly bin: string;

@@ -1,27 +1,27 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { hasWindowsShell, invocation } from '../../core/base/text/commands.js';
-import { nearest } from '../../core/base/text/nearest.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { programInSubdirectory } from '../../io/invocation.js';
-import { packageRoot } from '../../io/package-root.js';
-import { writeNewFile } from '../../io/sink.js';
-import { loadProtocol } from '../../operations/load/load-protocol.js';
-import { type SystemDefinition, unstartedPrograms, withOwnPlugin } from '../../programs/index.js';
+import { hasWindowsShell, invocation } from '../../core/base/text/commands.ts';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { programInSubdirectory } from '../../io/invocation.ts';
+import { packageRoot } from '../../io/package-root.ts';
+import { writeNewFile } from '../../io/sink.ts';
+import { loadProtocol } from '../../operations/load/load-protocol.ts';
+import { type SystemDefinition, unstartedPrograms, withOwnPlugin } from '../../programs/index.ts';
 import {
   bundledFolder,
   bundledSystems,
   problemWithExternalPrograms,
   problemWithNativePrograms,
   readSystemFolder,
-} from '../../programs/node.js';
-import { quoted } from '../../report/index.js';
-import { editorSchema } from '../editor-schema.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { type Language, languages } from '../languages.js';
-import { checkWritable } from '../output/outputs.js';
-import { printFile, warn } from '../output/terminal.js';
-import { starterForSystem, starterScenario } from '../starter.js';
+} from '../../programs/node.ts';
+import { quoted } from '../../report/index.ts';
+import { editorSchema } from '../editor-schema.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { type Language, languages } from '../languages.ts';
+import { checkWritable } from '../output/outputs.ts';
+import { printFile, warn } from '../output/terminal.ts';
+import { starterForSystem, starterScenario } from '../starter.ts';
 
 export interface NewOptions {
   readonly protocol: string;

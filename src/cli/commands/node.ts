@@ -1,14 +1,14 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { workloads } from '../../core/workloads/registry.js';
-import type { WorkloadDefinition } from '../../core/workloads/workload.js';
-import { loadSource } from '../../operations/load/load.js';
-import { parseOverride } from '../../operations/load/parse-override.js';
-import { unstartedPrograms } from '../../programs/index.js';
-import { StdioNode } from '../../programs/node.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { warn } from '../output/terminal.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { workloads } from '../../core/workloads/registry.ts';
+import type { WorkloadDefinition } from '../../core/workloads/workload.ts';
+import { loadSource } from '../../operations/load/load.ts';
+import { parseOverride } from '../../operations/load/parse-override.ts';
+import { unstartedPrograms } from '../../programs/index.ts';
+import { StdioNode } from '../../programs/node.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { warn } from '../output/terminal.ts';
 
 interface NodeOptions {
   readonly protocol: string;

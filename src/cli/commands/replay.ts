@@ -1,17 +1,17 @@
-import type { OneRun } from '../../operations/load/failing-seed.js';
-import { isTraceFile, readTrace, settingOfTrace } from '../../operations/store/formats/trace-file.js';
-import { shownPeriodsOf } from '../../report/measured-periods.js';
-import { recordRun } from '../../tools/replay/node/index.js';
-import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
-import { type CommandOptions, commonOptions, noteIgnored } from '../flags/common-options.js';
-import { elapsed, whileShown } from '../output/progress.js';
-import { warn } from '../output/terminal.js';
-import { checkAgainstScenario, checkFlags, inspectionFlagOf, type ReplayFlags } from '../replay/flags.js';
-import { inspect } from '../replay/inspect.js';
-import { present } from '../replay/present.js';
-import { explainUnexpected, type Replayed } from '../replay/replayed.js';
-import { type Focus, focusOf, partOf, partOfRun } from '../replay/shown-part.js';
-import { reportVerdict } from '../replay/verdict.js';
+import type { OneRun } from '../../operations/load/failing-seed.ts';
+import { isTraceFile, readTrace, settingOfTrace } from '../../operations/store/formats/trace-file.ts';
+import { shownPeriodsOf } from '../../report/measured-periods.ts';
+import { recordRun } from '../../tools/replay/node/index.ts';
+import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.ts';
+import { type CommandOptions, commonOptions, noteIgnored } from '../flags/common-options.ts';
+import { elapsed, whileShown } from '../output/progress.ts';
+import { warn } from '../output/terminal.ts';
+import { checkAgainstScenario, checkFlags, inspectionFlagOf, type ReplayFlags } from '../replay/flags.ts';
+import { inspect } from '../replay/inspect.ts';
+import { present } from '../replay/present.ts';
+import { explainUnexpected, type Replayed } from '../replay/replayed.ts';
+import { type Focus, focusOf, partOf, partOfRun } from '../replay/shown-part.ts';
+import { reportVerdict } from '../replay/verdict.ts';
 
 const TRACE_IS_FINISHED = 'a trace records a run that has already finished. Name the scenario file instead.';
 

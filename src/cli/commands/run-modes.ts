@@ -1,9 +1,9 @@
-import { importWarnings } from '../../tools/labs/node/submission-rules.js';
-import type { ExitCode } from '../exit-code.js';
-import { scenariosOf, withProject } from '../project.js';
-import type { RecordReader } from '../sweep/recording.js';
-import type { RunFlags } from '../sweep/run-flags.js';
-import { runCommand } from './run.js';
+import { importWarnings } from '../../tools/labs/node/submission-rules.ts';
+import type { ExitCode } from '../exit-code.ts';
+import { scenariosOf, withProject } from '../project.ts';
+import type { RecordReader } from '../sweep/recording.ts';
+import type { RunFlags } from '../sweep/run-flags.ts';
+import { runCommand } from './run.ts';
 
 interface ModeFlags extends RunFlags {
   readonly watch?: true;
@@ -12,11 +12,11 @@ interface ModeFlags extends RunFlags {
 
 /** Starts `splitbrain run` in the mode that the flags choose: once, with coverage, or after each change. */
 export async function runInMode(args: readonly string[], flags: ModeFlags): Promise<ExitCode> {
-  if (flags.watch) return (await import('./watch.js')).watchCommand(args, flags, runOnce);
+  if (flags.watch) return (await import('./watch.ts')).watchCommand(args, flags, runOnce);
   const scenarios = await scenariosOf(args, flags);
   const settings = await withProject(flags, args);
   if (!flags.coverage) return runOnce(scenarios, settings);
-  const { withCoverage } = await import('../sweep/coverage.js');
+  const { withCoverage } = await import('../sweep/coverage.ts');
   return withCoverage(settings, (pool) => runOnce(scenarios, { ...settings, pool }));
 }
 

@@ -1,13 +1,13 @@
-import { asInvoked, invocation } from '../../core/base/text/commands.js';
-import { type ShrinkOptions, type ShrinkResult, type SmallestScenario, shrink } from '../../operations/shrink.js';
-import { continueCommand } from '../../report/counterexample/shrunk.js';
-import { quoted } from '../../report/reproduce.js';
-import { plural } from '../../report/terminal/text.js';
-import { type ExitCode, exitCodeOf } from '../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../flags/common-options.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.js';
-import { elapsed, whileShown } from '../output/progress.js';
-import { print, printFile, warn } from '../output/terminal.js';
+import { asInvoked, invocation } from '../../core/base/text/commands.ts';
+import { type ShrinkOptions, type ShrinkResult, type SmallestScenario, shrink } from '../../operations/shrink.ts';
+import { continueCommand } from '../../report/counterexample/shrunk.ts';
+import { quoted } from '../../report/reproduce.ts';
+import { plural } from '../../report/terminal/text.ts';
+import { type ExitCode, exitCodeOf } from '../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../flags/common-options.ts';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.ts';
+import { elapsed, whileShown } from '../output/progress.ts';
+import { print, printFile, warn } from '../output/terminal.ts';
 
 /** `splitbrain shrink`. Ctrl-C ends the search, and the smallest scenario found so far is still written. */
 export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalFlags): Promise<ExitCode> {

@@ -1,15 +1,15 @@
 import { basename } from 'node:path';
-import { nearest } from '../../core/base/text/nearest.js';
-import { metricsOf } from '../../core/metrics/registry.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.js';
-import { findReports } from '../../io/files.js';
-import { defaultRegistry } from '../../operations/default-registry.js';
-import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.js';
-import { readReport } from '../../operations/store/formats/read-report.js';
-import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { print } from '../output/terminal.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { metricsOf } from '../../core/metrics/registry.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import { findReports } from '../../io/files.ts';
+import { defaultRegistry } from '../../operations/default-registry.ts';
+import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.ts';
+import { readReport } from '../../operations/store/formats/read-report.ts';
+import { type TrendPoint, trendTable } from '../../report/terminal/trend.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { print } from '../output/terminal.ts';
 
 /** `splitbrain merge --trend METRIC`: compares the reports of different commits, in the order given. */
 export function trendCommand(files: readonly string[], metric: string): ExitCode {

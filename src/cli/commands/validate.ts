@@ -1,11 +1,11 @@
-import { worstVerdict } from '../../core/verdicts/verdicts.js';
-import { type ValidateOptions, validate } from '../../operations/validate.js';
-import { validationReport } from '../../report/validation.js';
-import { type ExitCode, exitCodeOf } from '../exit-code.js';
-import type { GlobalFlags } from '../flags/common-options.js';
-import { createPainter } from '../output/painter.js';
-import { columnsOf, print, warn } from '../output/terminal.js';
-import { scenariosOf } from '../project.js';
+import { worstVerdict } from '../../core/verdicts/verdicts.ts';
+import { type ValidateOptions, validate } from '../../operations/validate.ts';
+import { validationReport } from '../../report/validation.ts';
+import { type ExitCode, exitCodeOf } from '../exit-code.ts';
+import type { GlobalFlags } from '../flags/common-options.ts';
+import { createPainter } from '../output/painter.ts';
+import { columnsOf, print, warn } from '../output/terminal.ts';
+import { scenariosOf } from '../project.ts';
 
 interface ValidateFlags extends ValidateOptions, GlobalFlags {
   readonly reporter?: readonly string[];
@@ -15,7 +15,7 @@ interface ValidateFlags extends ValidateOptions, GlobalFlags {
 /** `splitbrain validate`: reports every problem in every scenario file, without running the scenarios. */
 export async function validateCommand(args: readonly string[], flags: ValidateFlags): Promise<ExitCode> {
   // The reporters import the whole simulator, which would make a plain `validate` a third slower.
-  const output = flags.reporter?.length ? await import('../output/command-output.js') : null;
+  const output = flags.reporter?.length ? await import('../output/command-output.ts') : null;
   const reporters = output?.commandReporters(flags.reporter) ?? [];
   const painter = await createPainter(flags.color);
   const result = await validate(await scenariosOf(args, flags), { ...flags, painter, onWarning: warn });

@@ -1,24 +1,24 @@
 import { parse } from 'node:path';
-import { printable } from '../../core/base/text/display.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { SeedRun } from '../../core/runner/run.js';
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { countSeeds } from '../../core/scenario/sections/seeds.js';
-import { parseMoment } from '../../operations/load/duration.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../../operations/load/failing-seed.js';
-import { pageOrder } from '../../operations/load/page-request.js';
-import { playerPage } from '../../operations/load/player.js';
-import { isTraceFile, refuseChangingTrace } from '../../operations/store/formats/trace-file.js';
-import type { Subject } from '../../operations/workers/jobs/subject.js';
-import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
-import { scheduledScenario } from '../../tools/explore/explored-scenario.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../flags/common-options.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.js';
-import { createPainter } from '../output/painter.js';
-import { elapsed, whileShown } from '../output/progress.js';
-import { print, warn } from '../output/terminal.js';
+import { printable } from '../../core/base/text/display.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { SeedRun } from '../../core/runner/run.ts';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { countSeeds } from '../../core/scenario/sections/seeds.ts';
+import { parseMoment } from '../../operations/load/duration.ts';
+import { chooseRun, type OneRun, type SeedChoice } from '../../operations/load/failing-seed.ts';
+import { pageOrder } from '../../operations/load/page-request.ts';
+import { playerPage } from '../../operations/load/player.ts';
+import { isTraceFile, refuseChangingTrace } from '../../operations/store/formats/trace-file.ts';
+import type { Subject } from '../../operations/workers/jobs/subject.ts';
+import { isEditable, type Order, pageOf } from '../../report/page/opening.ts';
+import { scheduledScenario } from '../../tools/explore/explored-scenario.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../flags/common-options.ts';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.ts';
+import { createPainter } from '../output/painter.ts';
+import { elapsed, whileShown } from '../output/progress.ts';
+import { print, warn } from '../output/terminal.ts';
 
 interface ViewOptions extends SeedChoice, GlobalFlags {
   readonly output?: string;
@@ -39,13 +39,13 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   checkWritable([output]);
   const order = chosen
     ? await orderOfRun(file, chosen, options)
-    : (await import('../../operations/store/formats/recording.js')).orderOfTrace(file);
+    : (await import('../../operations/store/formats/recording.ts')).orderOfTrace(file);
   const demonstration = chosen && (await demonstrationFor(chosen.subject.scenario, order));
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   const choice = chosen && describeChoice(chosen, options);
   if (choice !== null) (output === STANDARD_OUTPUT ? warn : print)(choice);
-  if (options.open) await (await import('../output/open-file.js')).openFile(output);
+  if (options.open) await (await import('../output/open-file.ts')).openFile(output);
   return exitCode.pass;
 }
 
@@ -74,7 +74,7 @@ function describeChoice({ subject: { scenario }, seed, artifact }: OneRun, optio
 }
 
 async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
-  const { recordChosen } = await import('../../tools/replay/node/index.js');
+  const { recordChosen } = await import('../../tools/replay/node/index.ts');
   const work = recordChosen(chosen, { ...(await commonOptions(options)), isForPage: true });
   const { ran, lost } = await whileShown((ms) => `recording · ${elapsed(ms)}`, work);
   if (ran === null) throw new UsageError(`Cannot record seed ${chosen.seed}: ${lost ?? 'interrupted'}.`);
@@ -83,7 +83,7 @@ async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
 
 async function demonstrationFor(scenario: Scenario, order: Order): Promise<Order | null> {
   if (scenario.bug === null || !isEditable(order) || order.protocol !== null) return null;
-  const { demonstrationOf } = await import('../../operations/load/demonstration.js');
+  const { demonstrationOf } = await import('../../operations/load/demonstration.ts');
   return demonstrationOf(scenario, order.text);
 }
 

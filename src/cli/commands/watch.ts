@@ -1,17 +1,17 @@
 import { resolve } from 'node:path';
-import { NothingSelected, UsageError } from '../../core/options/usage-error.js';
-import { asTyped } from '../../io/files.js';
-import { OutputError } from '../../io/write-all.js';
-import { parseChanges } from '../../operations/load/changes.js';
-import { readProject } from '../../operations/load/project/project-file.js';
-import { watch } from '../../operations/load/project/watch.js';
-import { jobsOf } from '../../operations/options.js';
-import { withPool } from '../../operations/workers/pool/pool.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { warn } from '../output/terminal.js';
-import { projectFileOf, scenariosOf, withProject } from '../project.js';
-import { signals } from '../signals.js';
-import type { RunFlags } from '../sweep/run-flags.js';
+import { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
+import { asTyped } from '../../io/files.ts';
+import { OutputError } from '../../io/write-all.ts';
+import { parseChanges } from '../../operations/load/changes.ts';
+import { readProject } from '../../operations/load/project/project-file.ts';
+import { watch } from '../../operations/load/project/watch.ts';
+import { jobsOf } from '../../operations/options.ts';
+import { withPool } from '../../operations/workers/pool/pool.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { warn } from '../output/terminal.ts';
+import { projectFileOf, scenariosOf, withProject } from '../project.ts';
+import { signals } from '../signals.ts';
+import type { RunFlags } from '../sweep/run-flags.ts';
 
 type Run = (scenarios: readonly string[], flags: RunFlags) => Promise<ExitCode>;
 

@@ -1,7 +1,7 @@
-import { createPainter } from '../output/painter.js';
-import { warn } from '../output/terminal.js';
-import { type ProjectFlags, projectOf } from '../project.js';
-import { signals } from '../signals.js';
+import { createPainter } from '../output/painter.ts';
+import { warn } from '../output/terminal.ts';
+import { type ProjectFlags, projectOf } from '../project.ts';
+import { signals } from '../signals.ts';
 
 /** Flags that every command accepts. */
 export interface GlobalFlags extends ProjectFlags {

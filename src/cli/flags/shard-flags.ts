@@ -1,7 +1,7 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import { shardOf } from '../../operations/sweeps/shard.js';
-import type { Shard } from '../../operations/workers/jobs/seeds/seeds.js';
-import type { ReporterChoice } from '../output/reporters.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { shardOf } from '../../operations/sweeps/shard.ts';
+import type { Shard } from '../../operations/workers/jobs/seeds/seeds.ts';
+import type { ReporterChoice } from '../output/reporters.ts';
 
 /** The flags that let `run` and `hunt` execute one shard of a larger job. */
 export interface ShardFlags {

@@ -1,14 +1,14 @@
-import { version } from '../../core/base/version.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { replacedBy } from '../../io/input-guard.js';
-import { type Painter, plainPainter, reporters } from '../../report/index.js';
-import type { CommandReport } from '../../report/reporters/command-report.js';
-import { json } from '../../report/reporters/json.js';
-import type { CheckContext, Reporter } from '../../report/reporters/reporter.js';
-import { inRepository } from '../in-repository.js';
-import { attempt, checkWritable, sinkFor } from './outputs.js';
-import { parseReporters, type ReporterChoice } from './reporters.js';
-import { buildFor, columnsOf, forStream, warn } from './terminal.js';
+import { version } from '../../core/base/version.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { replacedBy } from '../../io/input-guard.ts';
+import { type Painter, plainPainter, reporters } from '../../report/index.ts';
+import type { CommandReport } from '../../report/reporters/command-report.ts';
+import { json } from '../../report/reporters/json.ts';
+import type { CheckContext, Reporter } from '../../report/reporters/reporter.ts';
+import { inRepository } from '../in-repository.ts';
+import { attempt, checkWritable, sinkFor } from './outputs.ts';
+import { parseReporters, type ReporterChoice } from './reporters.ts';
+import { buildFor, columnsOf, forStream, warn } from './terminal.ts';
 
 /**
  * Parses the `--reporter` flags of a command that is not a sweep.
@@ -55,7 +55,7 @@ export async function writeCommandReport(
   painter: Painter,
 ): Promise<boolean> {
   const needsPage = choices.some(({ reporter }) => reporter.needsPlayer);
-  const page = needsPage ? (await import('../../operations/load/player.js')).playerPage() : '';
+  const page = needsPage ? (await import('../../operations/load/player.ts')).playerPage() : '';
   const huntPage = needsPage ? await report.huntPage?.() : undefined;
   return writeReports(
     choices,

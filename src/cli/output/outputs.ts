@@ -1,14 +1,14 @@
 import { closeSync, existsSync, openSync, realpathSync, rmSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type TextKind, withoutSecrets } from '../../core/base/text/secrets.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { isFile } from '../../io/files.js';
-import { withoutHome } from '../../io/home.js';
-import { declareOutputs } from '../../io/input-guard.js';
-import { fileSink, reasonOf, type Sink, writeChunks } from '../../io/sink.js';
-import { streamNamed } from '../../io/stream-names.js';
-import { OutputError } from '../../io/write-all.js';
-import { type StandardStream, warn, writeTo } from './terminal.js';
+import { type TextKind, withoutSecrets } from '../../core/base/text/secrets.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { isFile } from '../../io/files.ts';
+import { withoutHome } from '../../io/home.ts';
+import { declareOutputs } from '../../io/input-guard.ts';
+import { fileSink, reasonOf, type Sink, writeChunks } from '../../io/sink.ts';
+import { streamNamed } from '../../io/stream-names.ts';
+import { OutputError } from '../../io/write-all.ts';
+import { type StandardStream, warn, writeTo } from './terminal.ts';
 
 /** Where an output goes: a file, or a standard stream if `file` is null. */
 export interface Destination {

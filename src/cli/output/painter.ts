@@ -1,5 +1,5 @@
-import { chalkPainter, type Painter, plainPainter } from '../../report/painter.js';
-import { chooseColour, decideColour } from './terminal.js';
+import { chalkPainter, type Painter, plainPainter } from '../../report/painter.ts';
+import { chooseColour, decideColour } from './terminal.ts';
 
 /** Decides whether to colour the output, and loads chalk only if needed. */
 export async function createPainter(choice: boolean | undefined): Promise<Painter> {

@@ -1,6 +1,6 @@
-import { printable } from '../../core/base/text/display.js';
-import { plural, withCommas } from '../../report/terminal/text.js';
-import { canRedraw, statusLine } from './terminal.js';
+import { printable } from '../../core/base/text/display.ts';
+import { plural, withCommas } from '../../report/terminal/text.ts';
+import { canRedraw, statusLine } from './terminal.ts';
 
 const REDRAW_EVERY_MS = 100;
 

@@ -1,7 +1,7 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { type Reporter, reporters } from '../../report/index.js';
-import { type Destination, STANDARD_OUTPUT } from './outputs.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { type Reporter, reporters } from '../../report/index.ts';
+import { type Destination, STANDARD_OUTPUT } from './outputs.ts';
 
 /** A reporter and its destination, from one `--reporter` option. */
 export interface ReporterChoice extends Destination {

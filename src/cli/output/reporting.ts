@@ -1,14 +1,14 @@
 import { statSync } from 'node:fs';
-import { forStoring } from '../../core/base/text/commands.js';
-import { withoutSecrets } from '../../core/base/text/secrets.js';
-import { version } from '../../core/base/version.js';
-import type { RunResult, ScenarioResult } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { hasCounterexample } from '../../core/verdicts/verdicts.js';
-import { withoutHome } from '../../io/home.js';
-import { appendTo, type Sink, writeChunks } from '../../io/sink.js';
-import type { FurtherSeeds } from '../../operations/sweeps/further-seeds.js';
-import type { Stop } from '../../operations/workers/pool/stop.js';
+import { forStoring } from '../../core/base/text/commands.ts';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
+import { version } from '../../core/base/version.ts';
+import type { RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { hasCounterexample } from '../../core/verdicts/verdicts.ts';
+import { withoutHome } from '../../io/home.ts';
+import { appendTo, type Sink, writeChunks } from '../../io/sink.ts';
+import type { FurtherSeeds } from '../../operations/sweeps/further-seeds.ts';
+import type { Stop } from '../../operations/workers/pool/stop.ts';
 import {
   type FailureDetail,
   type JsonObject,
@@ -18,13 +18,13 @@ import {
   type ReportContext,
   type ReportLines,
   type Summary,
-} from '../../report/index.js';
-import type { CommandReport } from '../../report/reporters/command-report.js';
-import { type Provenance, reportDocument } from '../../report/reporters/json-report.js';
-import { inRepository } from '../in-repository.js';
-import { attempt, sinkFor } from './outputs.js';
-import type { ReporterChoice } from './reporters.js';
-import { buildFor, forStandardError, forStream, warn } from './terminal.js';
+} from '../../report/index.ts';
+import type { CommandReport } from '../../report/reporters/command-report.ts';
+import { type Provenance, reportDocument } from '../../report/reporters/json-report.ts';
+import { inRepository } from '../in-repository.ts';
+import { attempt, sinkFor } from './outputs.ts';
+import type { ReporterChoice } from './reporters.ts';
+import { buildFor, forStandardError, forStream, warn } from './terminal.ts';
 
 export interface ReportingPlan {
   readonly reporters: readonly ReporterChoice[];

@@ -1,19 +1,19 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { commandVerdict } from '../../core/verdicts/verdicts.js';
-import type { Selection } from '../../operations/load/select.js';
-import type { Corpus } from '../../operations/store/corpus/corpus.js';
-import type { Rerun } from '../../operations/store/corpus/rerun.js';
-import type { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.js';
-import type { Origin } from '../../operations/store/formats/identity.js';
-import { furtherSeeds } from '../../operations/sweeps/further-seeds.js';
-import type { Changes, Subject } from '../../operations/workers/jobs/subject.js';
-import type { WorkerPool } from '../../operations/workers/pool/pool.js';
-import { Stop } from '../../operations/workers/pool/stop.js';
-import { gateVerdict } from '../../report/reporters/gate.js';
-import type { Provenance } from '../../report/reporters/json-report.js';
-import type { CommandOutcome } from '../exit-code.js';
-import { Reporting, type ReportingPlan } from './reporting.js';
-import { columnsOf, warn } from './terminal.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { commandVerdict } from '../../core/verdicts/verdicts.ts';
+import type { Selection } from '../../operations/load/select.ts';
+import type { Corpus } from '../../operations/store/corpus/corpus.ts';
+import type { Rerun } from '../../operations/store/corpus/rerun.ts';
+import type { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.ts';
+import type { Origin } from '../../operations/store/formats/identity.ts';
+import { furtherSeeds } from '../../operations/sweeps/further-seeds.ts';
+import type { Changes, Subject } from '../../operations/workers/jobs/subject.ts';
+import type { WorkerPool } from '../../operations/workers/pool/pool.ts';
+import { Stop } from '../../operations/workers/pool/stop.ts';
+import { gateVerdict } from '../../report/reporters/gate.ts';
+import type { Provenance } from '../../report/reporters/json-report.ts';
+import type { CommandOutcome } from '../exit-code.ts';
+import { Reporting, type ReportingPlan } from './reporting.ts';
+import { columnsOf, warn } from './terminal.ts';
 
 // Code shared by `run` and `merge`: writing reports and handling `--keep`.
 
@@ -47,12 +47,12 @@ export function sweepReporting(
     furtherSeeds: (results, stop) =>
       furtherSeeds(results, { subjects, identities: origin?.identities, strict, pool, stop }),
     explanations: async (failed, stop) => {
-      const { explainFailures } = await import('../../operations/sweeps/explain-failures.js');
+      const { explainFailures } = await import('../../operations/sweeps/explain-failures.ts');
       const artifactOf = (result: ScenarioResult) => artifacts.pathOf(result);
       return explainFailures(failed, { subjects, strict, jobs: pool.size, stop, pool, artifactOf, onWarning: warn });
     },
     player: async (results, { signal }) =>
-      (await import('../../operations/load/player.js')).playerFor(selectionOf(subjects), changes, results, {
+      (await import('../../operations/load/player.ts')).playerFor(selectionOf(subjects), changes, results, {
         strict,
         signal,
         onWarning: warn,
@@ -78,7 +78,7 @@ function selectionOf(subjects: readonly Subject[]): Selection {
 export async function corpusOf(keep: string | undefined): Promise<Corpus | null> {
   return keep === undefined
     ? null
-    : new (await import('../../operations/store/corpus/corpus.js')).Corpus(keep, '--keep');
+    : new (await import('../../operations/store/corpus/corpus.ts')).Corpus(keep, '--keep');
 }
 
 /** Runs the stored regression scenarios, and logs one line for each. */
@@ -88,7 +88,7 @@ export async function runKept(
   signal: AbortSignal,
 ): Promise<Rerun> {
   if (corpus === null) return { subjects: [], results: [] };
-  const { regressionLines } = await import('../../operations/store/corpus/keep.js');
+  const { regressionLines } = await import('../../operations/store/corpus/keep.ts');
   const kept = await corpus.run({ strict, pool, stop: new Stop(signal) });
   for (const line of regressionLines(kept)) warn(line);
   return kept;
@@ -102,7 +102,7 @@ export async function keepNew(
   signal: AbortSignal,
 ): Promise<void> {
   if (corpus === null) return;
-  const { keepFailures } = await import('../../operations/store/corpus/keep.js');
+  const { keepFailures } = await import('../../operations/store/corpus/keep.ts');
   await keepFailures(corpus, results, { ...selection, strict, pool, stop: new Stop(signal), onWarning: warn });
 }
 

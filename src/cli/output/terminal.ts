@@ -1,10 +1,10 @@
 import { fstatSync } from 'node:fs';
-import { forStoring } from '../../core/base/text/commands.js';
-import { harmless, visibleLines, withoutCommands, withoutPaint } from '../../core/base/text/display.js';
-import { withoutSecrets } from '../../core/base/text/secrets.js';
-import { OutputError, writeAll } from '../../io/write-all.js';
-import type { Reporter } from '../../report/reporters/reporter.js';
-import { exitCode } from '../exit-code.js';
+import { forStoring } from '../../core/base/text/commands.ts';
+import { harmless, visibleLines, withoutCommands, withoutPaint } from '../../core/base/text/display.ts';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
+import { OutputError, writeAll } from '../../io/write-all.ts';
+import type { Reporter } from '../../report/reporters/reporter.ts';
+import { exitCode } from '../exit-code.ts';
 
 /** The value of `--color` or `--no-color`, or undefined if neither was given. */
 export type ColourChoice = boolean | undefined;

@@ -1,12 +1,12 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import { loaderOf } from '../../core/scenario/plugin-loader.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { isTraceFile } from '../../operations/store/formats/trace-file.js';
-import { traceFormat } from '../../operations/store/formats/trace-formats.js';
-import { hasStacks } from '../../operations/workers/jobs/programs/inspect.js';
-import type { ReplayOptions } from '../../tools/replay/node/index.js';
-import type { GlobalFlags } from '../flags/common-options.js';
-import { checkWritable } from '../output/outputs.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { loaderOf } from '../../core/scenario/plugin-loader.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { isTraceFile } from '../../operations/store/formats/trace-file.ts';
+import { traceFormat } from '../../operations/store/formats/trace-formats.ts';
+import { hasStacks } from '../../operations/workers/jobs/programs/inspect.ts';
+import type { ReplayOptions } from '../../tools/replay/node/index.ts';
+import type { GlobalFlags } from '../flags/common-options.ts';
+import { checkWritable } from '../output/outputs.ts';
 
 export interface ReplayFlags extends ReplayOptions, GlobalFlags {
   readonly from?: string;

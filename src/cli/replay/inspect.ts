@@ -1,13 +1,13 @@
 import { resolve } from 'node:path';
-import { UsageError } from '../../core/options/usage-error.js';
-import { formatCores, formatExport, formatStacks } from '../../report/processes/inspection.js';
-import type { Inspection } from '../../report/results/inspection.js';
-import { inspectChosen } from '../../tools/replay/node/index.js';
-import type { CommandOptions } from '../flags/common-options.js';
-import { print } from '../output/terminal.js';
-import type { ReplayFlags } from './flags.js';
-import type { Replayed } from './replayed.js';
-import type { Focus } from './shown-part.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { formatCores, formatExport, formatStacks } from '../../report/processes/inspection.ts';
+import type { Inspection } from '../../report/results/inspection.ts';
+import { inspectChosen } from '../../tools/replay/node/index.ts';
+import type { CommandOptions } from '../flags/common-options.ts';
+import { print } from '../output/terminal.ts';
+import type { ReplayFlags } from './flags.ts';
+import type { Replayed } from './replayed.ts';
+import type { Focus } from './shown-part.ts';
 
 /**
  * Runs the seed again up to `--until` or its first violation, and prints or exports the programs' state at that time.

@@ -1,18 +1,18 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { traceFormat } from '../../operations/store/formats/trace-formats.js';
-import { notationOf } from '../../report/counterexample/notation.js';
-import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
-import { type Figure, figuresOf } from '../../report/figures/figures.js';
-import { logsAsText } from '../../report/figures/log-text.js';
-import { formatTimeline } from '../../report/index.js';
-import type { ShownPeriod } from '../../report/measured-periods.js';
-import { formatSummary } from '../../report/narration/summary.js';
-import type { TracePart } from '../../report/traces/trace-format.js';
-import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.js';
-import { createPainter } from '../output/painter.js';
-import { columnsOf, print, warn } from '../output/terminal.js';
-import type { ReplayFlags } from './flags.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { traceFormat } from '../../operations/store/formats/trace-formats.ts';
+import { notationOf } from '../../report/counterexample/notation.ts';
+import { acceptorsAsText } from '../../report/figures/acceptor-text.ts';
+import { type Figure, figuresOf } from '../../report/figures/figures.ts';
+import { logsAsText } from '../../report/figures/log-text.ts';
+import { formatTimeline } from '../../report/index.ts';
+import type { ShownPeriod } from '../../report/measured-periods.ts';
+import { formatSummary } from '../../report/narration/summary.ts';
+import type { TracePart } from '../../report/traces/trace-format.ts';
+import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.ts';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../output/outputs.ts';
+import { createPainter } from '../output/painter.ts';
+import { columnsOf, print, warn } from '../output/terminal.ts';
+import type { ReplayFlags } from './flags.ts';
 
 /** A trace, and what to show of it. */
 export interface ShownTrace {

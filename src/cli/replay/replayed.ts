@@ -1,9 +1,9 @@
-import type { RunResult, RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { OneRun } from '../../operations/load/failing-seed.js';
-import { notationOf } from '../../report/counterexample/notation.js';
-import type { Diagnosis } from '../../report/diagnosis/index.js';
-import { diagnose } from '../../report/index.js';
+import type { RunResult, RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { OneRun } from '../../operations/load/failing-seed.ts';
+import { notationOf } from '../../report/counterexample/notation.ts';
+import type { Diagnosis } from '../../report/diagnosis/index.ts';
+import { diagnose } from '../../report/index.ts';
 
 const FAULTS_SHOWN_AT_MOST = 4;
 

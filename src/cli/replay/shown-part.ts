@@ -1,11 +1,11 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import type { RunViolation } from '../../core/runner/result.js';
-import { parseDuration, parseMoment } from '../../operations/load/duration.js';
-import { stallStartOf } from '../../report/diagnosis/stall-start.js';
-import type { TracePart } from '../../report/traces/trace-format.js';
-import { warn } from '../output/terminal.js';
-import type { ReplayFlags } from './flags.js';
-import type { Explained, Replayed } from './replayed.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { RunViolation } from '../../core/runner/result.ts';
+import { parseDuration, parseMoment } from '../../operations/load/duration.ts';
+import { stallStartOf } from '../../report/diagnosis/stall-start.ts';
+import type { TracePart } from '../../report/traces/trace-format.ts';
+import { warn } from '../output/terminal.ts';
+import type { ReplayFlags } from './flags.ts';
+import type { Explained, Replayed } from './replayed.ts';
 
 /** The time window that `--around` shows. The window is long enough to include an election and its outcome. */
 const BEFORE_US = 500_000;

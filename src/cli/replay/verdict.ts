@@ -1,18 +1,18 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { resultOfSeed } from '../../core/runner/sweep/sweep.js';
-import { compareWithArtifact } from '../../operations/store/formats/artifact-match.js';
-import { hasStacks } from '../../operations/workers/jobs/programs/inspect.js';
-import { defaultReport } from '../../report/index.js';
-import { outcomeOfSchedule } from '../../report/page/outcome.js';
-import { fileWindowsIn } from '../../report/processes/find-windows.js';
-import { playedReport } from '../../tools/explore/report.js';
-import { inspectChosen, inspectChosenWindows } from '../../tools/replay/node/index.js';
-import { type ExitCode, exitCodeOf } from '../exit-code.js';
-import type { CommandOptions } from '../flags/common-options.js';
-import { STANDARD_OUTPUT } from '../output/outputs.js';
-import { columnsOf, print } from '../output/terminal.js';
-import type { ReplayFlags } from './flags.js';
-import { diagnosisOf, type Explained, type Replayed } from './replayed.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { resultOfSeed } from '../../core/runner/sweep/sweep.ts';
+import { compareWithArtifact } from '../../operations/store/formats/artifact-match.ts';
+import { hasStacks } from '../../operations/workers/jobs/programs/inspect.ts';
+import { defaultReport } from '../../report/index.ts';
+import { outcomeOfSchedule } from '../../report/page/outcome.ts';
+import { fileWindowsIn } from '../../report/processes/find-windows.ts';
+import { playedReport } from '../../tools/explore/report.ts';
+import { inspectChosen, inspectChosenWindows } from '../../tools/replay/node/index.ts';
+import { type ExitCode, exitCodeOf } from '../exit-code.ts';
+import type { CommandOptions } from '../flags/common-options.ts';
+import { STANDARD_OUTPUT } from '../output/outputs.ts';
+import { columnsOf, print } from '../output/terminal.ts';
+import type { ReplayFlags } from './flags.ts';
+import { diagnosisOf, type Explained, type Replayed } from './replayed.ts';
 
 /** Prints the verdict of a seed or a schedule, and whether the run matches its artifact. Returns the exit code. */
 export async function reportVerdict(

@@ -1,14 +1,14 @@
-import { makeDirectory } from '../../io/sink.js';
-import { jobsOf } from '../../operations/options.js';
-import { byFile } from '../../operations/sweeps/coverage/counts.js';
-import { coverageLines, lcovRecord } from '../../operations/sweeps/coverage/formats.js';
-import { shardOf } from '../../operations/sweeps/shard.js';
-import { WorkerPool, withPool } from '../../operations/workers/pool/pool.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { attempt, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.js';
-import { parseReporters } from '../output/reporters.js';
-import { columnsOf, print, warn } from '../output/terminal.js';
-import type { RunFlags } from './run-flags.js';
+import { makeDirectory } from '../../io/sink.ts';
+import { jobsOf } from '../../operations/options.ts';
+import { byFile } from '../../operations/sweeps/coverage/counts.ts';
+import { coverageLines, lcovRecord } from '../../operations/sweeps/coverage/formats.ts';
+import { shardOf } from '../../operations/sweeps/shard.ts';
+import { WorkerPool, withPool } from '../../operations/workers/pool/pool.ts';
+import { type ExitCode, exitCode } from '../exit-code.ts';
+import { attempt, STANDARD_OUTPUT, writeVerbatim } from '../output/outputs.ts';
+import { parseReporters } from '../output/reporters.ts';
+import { columnsOf, print, warn } from '../output/terminal.ts';
+import type { RunFlags } from './run-flags.ts';
 
 const DIRECTORY = 'splitbrain-coverage';
 

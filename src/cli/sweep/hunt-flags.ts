@@ -1,5 +1,5 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import { atLeastOne } from '../../operations/workers/jobs/seeds/seeds.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { atLeastOne } from '../../operations/workers/jobs/seeds/seeds.ts';
 
 /** Refuses a wrong `--hunt-seeds` at once, because the hunt starts only after the sweep. */
 export function checkHuntSeeds({ hunt, huntSeeds }: { readonly hunt?: true; readonly huntSeeds?: string }): void {

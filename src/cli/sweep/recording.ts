@@ -1,11 +1,11 @@
-import { withPlainIntegers } from '../../core/models/exact-json.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { RunRecord } from '../../core/runner/result.js';
-import { historyLines } from '../../operations/store/formats/json-lines.js';
-import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
-import type { TraceFormat } from '../../report/traces/trace-format.js';
-import { attempt, writeOutput } from '../output/outputs.js';
-import { warn } from '../output/terminal.js';
+import { withPlainIntegers } from '../../core/models/exact-json.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { RunRecord } from '../../core/runner/result.ts';
+import { historyLines } from '../../operations/store/formats/json-lines.ts';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.ts';
+import type { TraceFormat } from '../../report/traces/trace-format.ts';
+import { attempt, writeOutput } from '../output/outputs.ts';
+import { warn } from '../output/terminal.ts';
 
 /** The flags that write the record of one seed to files. */
 export interface RecordingFlags {
@@ -61,5 +61,5 @@ export async function deliverRecord(
 }
 
 async function traceFormatOf({ traceFormat: name, trace = '' }: RecordingFlags): Promise<TraceFormat> {
-  return (await import('../../operations/store/formats/trace-formats.js')).traceFormat(name, trace);
+  return (await import('../../operations/store/formats/trace-formats.ts')).traceFormat(name, trace);
 }

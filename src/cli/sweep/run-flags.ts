@@ -1,13 +1,13 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import type { OutputOptions } from '../../operations/store/formats/artifact.js';
-import type { SweepOptions } from '../../operations/sweep.js';
-import type { BaselineFlags } from '../commands/compare/baseline.js';
-import type { GlobalFlags } from '../flags/common-options.js';
-import { checkDeferral, resolveShard, type ShardFlags } from '../flags/shard-flags.js';
-import { STANDARD_OUTPUT } from '../output/outputs.js';
-import { parseReporters, type ReporterChoice } from '../output/reporters.js';
-import { checkHuntSeeds } from './hunt-flags.js';
-import { checkTraceFormat, type RecordingFlags } from './recording.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { OutputOptions } from '../../operations/store/formats/artifact.ts';
+import type { SweepOptions } from '../../operations/sweep.ts';
+import type { BaselineFlags } from '../commands/compare/baseline.ts';
+import type { GlobalFlags } from '../flags/common-options.ts';
+import { checkDeferral, resolveShard, type ShardFlags } from '../flags/shard-flags.ts';
+import { STANDARD_OUTPUT } from '../output/outputs.ts';
+import { parseReporters, type ReporterChoice } from '../output/reporters.ts';
+import { checkHuntSeeds } from './hunt-flags.ts';
+import { checkTraceFormat, type RecordingFlags } from './recording.ts';
 
 export interface RunFlags extends SweepOptions, OutputOptions, RecordingFlags, BaselineFlags, ShardFlags, GlobalFlags {
   readonly seeds?: string;

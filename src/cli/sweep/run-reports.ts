@@ -1,13 +1,13 @@
-import type { Rerun } from '../../operations/store/corpus/rerun.js';
-import { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.js';
-import type { Origin } from '../../operations/store/formats/identity.js';
-import { shardDocument } from '../../operations/store/formats/shard-document.js';
-import type { PreparedSweep } from '../../operations/sweep.js';
-import type { JsonObject } from '../../report/reporters/json-report.js';
-import { baselineOf, baselinesAmong, sweepCommand } from '../commands/compare/baseline.js';
-import type { Reporting } from '../output/reporting.js';
-import { runKept, sweepReporting } from '../output/sweep-reporting.js';
-import type { RunRequest } from './run-request.js';
+import type { Rerun } from '../../operations/store/corpus/rerun.ts';
+import { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.ts';
+import type { Origin } from '../../operations/store/formats/identity.ts';
+import { shardDocument } from '../../operations/store/formats/shard-document.ts';
+import type { PreparedSweep } from '../../operations/sweep.ts';
+import type { JsonObject } from '../../report/reporters/json-report.ts';
+import { baselineOf, baselinesAmong, sweepCommand } from '../commands/compare/baseline.ts';
+import type { Reporting } from '../output/reporting.ts';
+import { runKept, sweepReporting } from '../output/sweep-reporting.ts';
+import type { RunRequest } from './run-request.ts';
 
 /** The destinations of a sweep's results. */
 export interface RunReports {
@@ -22,7 +22,7 @@ export async function prepareReports(sweep: PreparedSweep, request: RunRequest):
   const { args, flags, options, reporters, corpus } = request;
   const commandFor = (isOfProject: boolean) => sweepCommand(args, flags, isOfProject);
   const compare = await baselineOf(flags, sweep.selection, reporters, commandFor);
-  const hunt = flags.hunt && (await (await import('../commands/hunt/gate.js')).prepareHunt(sweep, options));
+  const hunt = flags.hunt && (await (await import('../commands/hunt/gate.ts')).prepareHunt(sweep, options));
   const needsOrigin = compare !== null || reporters.some(({ reporter }) => reporter.isStored);
   const origin = needsOrigin ? await originOfSweep(sweep, request) : null;
   const kept = await runKept(corpus, sweep, options.signal);
@@ -41,7 +41,7 @@ export async function prepareReports(sweep: PreparedSweep, request: RunRequest):
 }
 
 async function originOfSweep({ selection }: PreparedSweep, { flags }: RunRequest): Promise<Origin> {
-  return (await import('../../operations/store/formats/identity.js')).originOf(selection.subjects, flags);
+  return (await import('../../operations/store/formats/identity.ts')).originOf(selection.subjects, flags);
 }
 
 function shardDocumentOf(sweep: PreparedSweep, { args, flags }: RunRequest): JsonObject | null {

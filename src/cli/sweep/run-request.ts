@@ -1,16 +1,16 @@
-import type { SelectOptions } from '../../operations/load/select.js';
-import type { Corpus } from '../../operations/store/corpus/corpus.js';
-import type { SearchHooks, SweepOptions } from '../../operations/sweep.js';
-import { refuseWithFind } from '../../operations/sweeps/find-threshold.js';
-import { renewalsAmong } from '../commands/compare/baseline.js';
-import { type CommandOptions, commonOptions } from '../flags/common-options.js';
-import { checkWritable } from '../output/outputs.js';
-import type { ReporterChoice } from '../output/reporters.js';
-import { corpusOf } from '../output/sweep-reporting.js';
-import { warn } from '../output/terminal.js';
-import type { RecordReader } from './recording.js';
-import { checkRunFlags, type RunFlags, reportersOf } from './run-flags.js';
-import { SweepProgress } from './sweep-progress.js';
+import type { SelectOptions } from '../../operations/load/select.ts';
+import type { Corpus } from '../../operations/store/corpus/corpus.ts';
+import type { SearchHooks, SweepOptions } from '../../operations/sweep.ts';
+import { refuseWithFind } from '../../operations/sweeps/find-threshold.ts';
+import { renewalsAmong } from '../commands/compare/baseline.ts';
+import { type CommandOptions, commonOptions } from '../flags/common-options.ts';
+import { checkWritable } from '../output/outputs.ts';
+import type { ReporterChoice } from '../output/reporters.ts';
+import { corpusOf } from '../output/sweep-reporting.ts';
+import { warn } from '../output/terminal.ts';
+import type { RecordReader } from './recording.ts';
+import { checkRunFlags, type RunFlags, reportersOf } from './run-flags.ts';
+import { SweepProgress } from './sweep-progress.ts';
 
 /** What a caller adds to `run`. */
 export interface RunHooks {

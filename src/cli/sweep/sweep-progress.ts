@@ -1,10 +1,10 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import type { RunProgress } from '../../operations/sweep.js';
-import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
-import { labelOf } from '../../report/label.js';
-import { seedsOf } from '../../report/terminal/verdict.js';
-import { finalLine, progressLine, whileShown } from '../output/progress.js';
-import { canRedraw, warn } from '../output/terminal.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { RunProgress } from '../../operations/sweep.ts';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.ts';
+import { labelOf } from '../../report/label.ts';
+import { seedsOf } from '../../report/terminal/verdict.ts';
+import { finalLine, progressLine, whileShown } from '../output/progress.ts';
+import { canRedraw, warn } from '../output/terminal.ts';
 
 /** Shows on standard error how far a sweep has got, and counts the seeds of the searches that precede it. */
 export class SweepProgress {

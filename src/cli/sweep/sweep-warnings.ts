@@ -1,9 +1,9 @@
-import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.js';
-import type { LostSeeds, Shortfall } from '../../operations/workers/jobs/seeds/collector.js';
-import { seedsInWords } from '../../operations/workers/jobs/seeds/seeds.js';
-import type { StopReason } from '../../operations/workers/pool/stop.js';
-import { labelOf } from '../../report/label.js';
-import { plural, withCommas } from '../../report/terminal/text.js';
+import type { SweepOutcome } from '../../operations/sweeps/run-scenarios.ts';
+import type { LostSeeds, Shortfall } from '../../operations/workers/jobs/seeds/collector.ts';
+import { seedsInWords } from '../../operations/workers/jobs/seeds/seeds.ts';
+import type { StopReason } from '../../operations/workers/pool/stop.ts';
+import { labelOf } from '../../report/label.ts';
+import { plural, withCommas } from '../../report/terminal/text.ts';
 
 /** Returns the warnings to print on standard error if a sweep ended early or some seeds have no result. */
 export function sweepWarnings(

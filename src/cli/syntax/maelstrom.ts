@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import { UsageError } from '../../core/options/usage-error.js';
-import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../tools/maelstrom/flags.js';
-import type { Answer } from '../exit-code.js';
-import { collect, examples, options } from '../flags/help.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../tools/maelstrom/flags.ts';
+import type { Answer } from '../exit-code.ts';
+import { collect, examples, options } from '../flags/help.ts';
 
 export function addMaelstrom(program: Command, answer: Answer): void {
   const maelstrom = program.command('maelstrom').description("Test a program with Maelstrom's command line.");
@@ -24,7 +24,7 @@ export function addMaelstrom(program: Command, answer: Answer): void {
       ]),
     )
     .action(async (args: readonly string[], _options, self: Command) => {
-      answer(await (await import('../commands/maelstrom.js')).testCommand(args, self.optsWithGlobals()));
+      answer(await (await import('../commands/maelstrom.ts')).testCommand(args, self.optsWithGlobals()));
     });
   const challenge = maelstrom
     .command('challenge')
@@ -33,7 +33,7 @@ export function addMaelstrom(program: Command, answer: Answer): void {
   addShared(challenge)
     .addHelpText('after', examples(['splitbrain maelstrom challenge 3d --bin ./node --seeds 10', 'run ten seeds']))
     .action(async (name: string, args: readonly string[], _options, self: Command) => {
-      answer(await (await import('../commands/maelstrom.js')).challengeCommand(name, args, self.optsWithGlobals()));
+      answer(await (await import('../commands/maelstrom.ts')).challengeCommand(name, args, self.optsWithGlobals()));
     });
   for (const [name, remedy] of Object.entries(unsupportedCommands)) {
     const command = maelstrom.command(name, { hidden: true }).allowUnknownOption().allowExcessArguments();

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, collect, examples } from '../flags/help.js';
+import type { Answer } from '../exit-code.ts';
+import { addScenarioOptions, collect, examples } from '../flags/help.ts';
 
 export function addReplay(program: Command, answer: Answer): void {
   const command = program
@@ -41,7 +41,7 @@ export function addReplay(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { replayCommand } = await import('../commands/replay.js');
+      const { replayCommand } = await import('../commands/replay.ts');
       answer(await replayCommand(scenario, self.optsWithGlobals()));
     });
 }
@@ -64,7 +64,7 @@ export function addView(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { viewCommand } = await import('../commands/view.js');
+      const { viewCommand } = await import('../commands/view.ts');
       answer(await viewCommand(scenario, self.optsWithGlobals()));
     });
 }
@@ -93,7 +93,7 @@ export function addShrink(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { shrinkCommand } = await import('../commands/shrink.js');
+      const { shrinkCommand } = await import('../commands/shrink.ts');
       answer(await shrinkCommand(scenario, self.optsWithGlobals()));
     });
 }

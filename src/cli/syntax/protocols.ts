@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { collect, examples } from '../flags/help.js';
+import type { Answer } from '../exit-code.ts';
+import { collect, examples } from '../flags/help.ts';
 
 export function addNew(program: Command, answer: Answer): void {
   program
@@ -25,7 +25,7 @@ export function addNew(program: Command, answer: Answer): void {
       ),
     )
     .action(async (name: string, _options, self: Command) => {
-      const { newCommand } = await import('../commands/new.js');
+      const { newCommand } = await import('../commands/new.ts');
       answer(await newCommand(name, self.optsWithGlobals()));
     });
 }
@@ -46,7 +46,7 @@ export function addNode(program: Command, answer: Answer): void {
       ),
     )
     .action(async (_options, self: Command) => {
-      const { nodeCommand } = await import('../commands/node.js');
+      const { nodeCommand } = await import('../commands/node.ts');
       answer(await nodeCommand(self.optsWithGlobals()));
     });
 }

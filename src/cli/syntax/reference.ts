@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { examples } from '../flags/help.js';
+import type { Answer } from '../exit-code.ts';
+import { examples } from '../flags/help.ts';
 
 export function addList(program: Command, answer: Answer): void {
   program
@@ -24,7 +24,7 @@ export function addList(program: Command, answer: Answer): void {
       ),
     )
     .action(async (kind: string | undefined, _options, self: Command) => {
-      const { listCommand } = await import('../commands/list.js');
+      const { listCommand } = await import('../commands/list.ts');
       answer(await listCommand(kind ?? null, self.optsWithGlobals()));
     });
 }
@@ -48,7 +48,7 @@ export function addExplain(program: Command, answer: Answer): void {
       ),
     )
     .action(async (name: string, _options, self: Command) => {
-      const { explainCommand } = await import('../commands/explain.js');
+      const { explainCommand } = await import('../commands/explain.ts');
       answer(await explainCommand(name, self.optsWithGlobals()));
     });
 }
@@ -74,7 +74,7 @@ export function addLearn(program: Command, answer: Answer): void {
       ),
     )
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { learnCommand } = await import('../commands/lessons/command.js');
+      const { learnCommand } = await import('../commands/lessons/command.ts');
       answer(await learnCommand(lessons, self.optsWithGlobals()));
     });
   command
@@ -84,7 +84,7 @@ export function addLearn(program: Command, answer: Answer): void {
     )
     .argument('[lessons...]', 'lesson names or Markdown files (default: all bundled lessons)')
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { checkCommand } = await import('../commands/lessons/command.js');
+      const { checkCommand } = await import('../commands/lessons/command.ts');
       answer(await checkCommand(lessons, self.optsWithGlobals()));
     });
 }

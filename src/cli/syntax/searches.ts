@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, examples, options } from '../flags/help.js';
+import type { Answer } from '../exit-code.ts';
+import { addScenarioOptions, examples, options } from '../flags/help.ts';
 
 export function addExplore(program: Command, answer: Answer): void {
   program
@@ -34,7 +34,7 @@ export function addExplore(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { exploreCommand } = await import('../commands/explore/command.js');
+      const { exploreCommand } = await import('../commands/explore/command.ts');
       answer(await exploreCommand(scenario, self.optsWithGlobals()));
     });
 }
@@ -82,10 +82,10 @@ export function addHunt(program: Command, answer: Answer): void {
       ),
     )
     .action(async (targets: readonly string[], _options, self: Command) => {
-      const { huntCommand } = await import('../commands/hunt/command.js');
+      const { huntCommand } = await import('../commands/hunt/command.ts');
       const flags = self.optsWithGlobals();
       if (!flags.coverage) return answer(await huntCommand(targets, flags));
-      const { withCoverage } = await import('../sweep/coverage.js');
+      const { withCoverage } = await import('../sweep/coverage.ts');
       answer(await withCoverage(flags, (pool) => huntCommand(targets, { ...flags, pool })));
     });
 }

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, examples, options } from '../flags/help.js';
+import type { Answer } from '../exit-code.ts';
+import { addScenarioOptions, examples, options } from '../flags/help.ts';
 
 export function addRun(program: Command, answer: Answer): void {
   const command = program
@@ -49,7 +49,7 @@ export function addRun(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenarios: readonly string[], _options, self: Command) => {
-      const { runInMode } = await import('../commands/run-modes.js');
+      const { runInMode } = await import('../commands/run-modes.ts');
       answer(await runInMode(scenarios, self.optsWithGlobals()));
     });
 }
@@ -72,7 +72,7 @@ export function addValidate(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenarios: readonly string[], _options, self: Command) => {
-      const { validateCommand } = await import('../commands/validate.js');
+      const { validateCommand } = await import('../commands/validate.ts');
       answer(await validateCommand(scenarios, self.optsWithGlobals()));
     });
 }

@@ -1,6 +1,6 @@
-import { stringifyExact } from '../models/exact-json.js';
-import type { NodeId } from '../sim/message.js';
-import type { PropertyDefinition } from './property.js';
+import { stringifyExact } from '../models/exact-json.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { PropertyDefinition } from './property.ts';
 
 /** Returns a property that limits the size of the keys and values that each external program stores. */
 export function boundedStorage(maxBytes: number): PropertyDefinition {

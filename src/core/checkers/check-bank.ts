@@ -1,9 +1,9 @@
-import { type Balances, bank, bankOf } from '../models/bank.js';
-import { erased } from '../models/registry.js';
-import type { History } from '../workloads/history.js';
-import { type ConditionVerdict, checkHistory, type HistoryCheckOptions } from './check-history.js';
-import { constantTotal } from './conditions/constant-total.js';
-import { possibleOpenings } from './opening-balances.js';
+import { type Balances, bank, bankOf } from '../models/bank.ts';
+import { erased } from '../models/registry.ts';
+import type { History } from '../workloads/history.ts';
+import { type ConditionVerdict, checkHistory, type HistoryCheckOptions } from './check-history.ts';
+import { constantTotal } from './conditions/constant-total.ts';
+import { possibleOpenings } from './opening-balances.ts';
 
 /**
  * Checks a bank history. If the initial balances are unknown, every candidate set of balances is tried. The

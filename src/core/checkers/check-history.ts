@@ -1,16 +1,16 @@
-import { whoIs } from '../base/text/process-names.js';
-import type { Model } from '../models/model.js';
-import { inheritsHints, isBuiltIn } from '../models/origin.js';
-import { type History, type HistoryEvent, placeOfEvent } from '../workloads/history.js';
-import type { Condition, ConditionOptions } from './conditions/condition.js';
-import { conditions, dedicatedConditions } from './conditions/registry.js';
-import { sequential } from './conditions/sequential.js';
+import { whoIs } from '../base/text/process-names.ts';
+import type { Model } from '../models/model.ts';
+import { inheritsHints, isBuiltIn } from '../models/origin.ts';
+import { type History, type HistoryEvent, placeOfEvent } from '../workloads/history.ts';
+import type { Condition, ConditionOptions } from './conditions/condition.ts';
+import { conditions, dedicatedConditions } from './conditions/registry.ts';
+import { sequential } from './conditions/sequential.ts';
 import {
   checkLinearizability,
   failedWriteOf,
   type LinearizabilityResult,
   type Standing,
-} from './linearizability/index.js';
+} from './linearizability/index.ts';
 
 /** The result of checking one condition on one history. Events are indexes into the history. */
 export interface ConditionVerdict {

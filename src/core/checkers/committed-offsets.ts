@@ -1,7 +1,7 @@
-import type { Json } from '../models/model.js';
-import type { Offsets } from '../models/streams.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Moment } from './property.js';
+import type { Json } from '../models/model.ts';
+import type { Offsets } from '../models/streams.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Moment } from './property.ts';
 
 interface Commit {
   readonly offsets: Offsets;

@@ -1,8 +1,8 @@
-import { isRecord } from '../models/json.js';
-import type { LateResponse, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
+import { isRecord } from '../models/json.ts';
+import type { LateResponse, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.ts';
 
 /** Checks that the balances returned by every completed read of a bank add up to the initial total. */
 class Conservation implements Listener {

@@ -1,9 +1,9 @@
-import type { Request } from '../models/client.js';
-import { canonicalText } from '../models/json.js';
-import type { Json } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import type { World } from '../sim/world.js';
+import type { Request } from '../models/client.ts';
+import { canonicalText } from '../models/json.ts';
+import type { Json } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import type { World } from '../sim/world.ts';
 
 interface Deliveries {
   count: number;

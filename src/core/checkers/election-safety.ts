@@ -1,8 +1,8 @@
-import { instant } from '../base/text/quantities.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
+import { instant } from '../base/text/quantities.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.ts';
 
 /** The leader of a term and the time at which it was elected. */
 interface Leadership {

@@ -1,11 +1,11 @@
-import { EXTRA_LOAD_SESSIONS } from '../models/extra-load.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.js';
-import { SEQUENCES } from '../workloads/history.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
-import { commandName } from './state-machine-safety.js';
+import { EXTRA_LOAD_SESSIONS } from '../models/extra-load.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.ts';
+import { SEQUENCES } from '../workloads/history.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.ts';
+import { commandName } from './state-machine-safety.ts';
 
 const NO_REPORTS = "no server observes 'apply'";
 

@@ -1,10 +1,10 @@
-import { isInformative } from '../histories/outcomes.js';
-import { valueTextOrEmpty } from '../models/exact-json.js';
-import type { Json, Model, Operation } from '../models/model.js';
-import { hasOwnObserved, isBuiltIn, modelWith } from '../models/origin.js';
-import type { History, HistoryEvent } from '../workloads/history.js';
-import { readingOf } from './linearizability/object-history.js';
-import { mutationIn } from './linearizability/user-models/guard.js';
+import { isInformative } from '../histories/outcomes.ts';
+import { valueTextOrEmpty } from '../models/exact-json.ts';
+import type { Json, Model, Operation } from '../models/model.ts';
+import { hasOwnObserved, isBuiltIn, modelWith } from '../models/origin.ts';
+import type { History, HistoryEvent } from '../workloads/history.ts';
+import { readingOf } from './linearizability/object-history.ts';
+import { mutationIn } from './linearizability/user-models/guard.ts';
 
 export interface IgnoredResult {
   /** The index of the operation's first response. */

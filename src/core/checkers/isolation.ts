@@ -1,9 +1,9 @@
-import { isUpdate, type Model } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { History } from '../workloads/history.js';
-import { reportMalformedResponse } from './malformed-response.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportContradiction } from './second-responses.js';
+import { isUpdate, type Model } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { History } from '../workloads/history.ts';
+import { reportMalformedResponse } from './malformed-response.ts';
+import type { PropertyContext, PropertyDefinition } from './property.ts';
+import { reportContradiction } from './second-responses.ts';
 import {
   type Anomaly,
   checkLevel,
@@ -12,8 +12,8 @@ import {
   type SessionLevel,
   TransactionLog,
   transactionModels,
-} from './transactions/index.js';
-import { refutes } from './transactions/levels.js';
+} from './transactions/index.ts';
+import { refutes } from './transactions/levels.ts';
 
 /** Checks all client transactions once, at the end of the run. */
 class Isolation implements Listener {

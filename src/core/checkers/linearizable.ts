@@ -1,24 +1,24 @@
-import { echoModel } from '../models/echo.js';
-import { valueText, valueTextOrEmpty } from '../models/exact-json.js';
-import type { Model } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import { AppliedCommands } from '../workloads/applied-commands.js';
-import type { History, HistoryEvent } from '../workloads/history.js';
-import { HistoryRecorder } from '../workloads/history-recorder.js';
-import { comparingResults, IgnoredResults } from './ignored-results.js';
-import { AppliedOrderProof } from './linearizability/applied-order.js';
-import { CommitOrder } from './linearizability/commit-order.js';
+import { echoModel } from '../models/echo.ts';
+import { valueText, valueTextOrEmpty } from '../models/exact-json.ts';
+import type { Model } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import { AppliedCommands } from '../workloads/applied-commands.ts';
+import type { History, HistoryEvent } from '../workloads/history.ts';
+import { HistoryRecorder } from '../workloads/history-recorder.ts';
+import { comparingResults, IgnoredResults } from './ignored-results.ts';
+import { AppliedOrderProof } from './linearizability/applied-order.ts';
+import { CommitOrder } from './linearizability/commit-order.ts';
 import {
   checkLinearizability,
   type LinearizabilityOptions,
   type LinearizabilityViolation,
-} from './linearizability/index.js';
-import { readingOf } from './linearizability/object-history.js';
-import { ResponseOrder } from './linearizability/response-order.js';
-import { mutationIn } from './linearizability/user-models/guard.js';
-import { ModelError } from './linearizability/user-models/model-error.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportContradiction } from './second-responses.js';
+} from './linearizability/index.ts';
+import { readingOf } from './linearizability/object-history.ts';
+import { ResponseOrder } from './linearizability/response-order.ts';
+import { mutationIn } from './linearizability/user-models/guard.ts';
+import { ModelError } from './linearizability/user-models/model-error.ts';
+import type { PropertyContext, PropertyDefinition } from './property.ts';
+import { reportContradiction } from './second-responses.ts';
 
 /**
  * The maximum number of conflicting operations to cite as evidence. The operations that completed most recently are

@@ -1,5 +1,5 @@
-import { valueText } from '../models/exact-json.js';
-import type { PropertyContext } from './property.js';
+import { valueText } from '../models/exact-json.ts';
+import type { PropertyContext } from './property.ts';
 
 const LONGEST_VALUE = 200;
 

@@ -1,13 +1,13 @@
-import { instant } from '../base/text/quantities.js';
-import type { Reply } from '../models/client.js';
-import { valueText } from '../models/exact-json.js';
-import { canonicalText, isArray } from '../models/json.js';
-import type { Json } from '../models/model.js';
-import type { LateResponse, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { Message, NodeId } from '../sim/message.js';
-import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
-import { boundsOfSum } from './sums.js';
+import { instant } from '../base/text/quantities.ts';
+import type { Reply } from '../models/client.ts';
+import { valueText } from '../models/exact-json.ts';
+import { canonicalText, isArray } from '../models/json.ts';
+import type { Json } from '../models/model.ts';
+import type { LateResponse, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { Message, NodeId } from '../sim/message.ts';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.ts';
+import { boundsOfSum } from './sums.ts';
 
 /** A write that a client invoked. */
 interface Write {

@@ -1,15 +1,15 @@
-import { countBelow } from '../base/collections/sorted.js';
-import { instant, plural } from '../base/text/quantities.js';
-import { hasLongInteger } from '../models/exact-json.js';
-import { canonicalText, isArray, isRecord } from '../models/json.js';
-import type { Json } from '../models/model.js';
-import type { Offsets } from '../models/streams.js';
-import type { LateResponse, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../sim/message.js';
-import { CommittedOffsets } from './committed-offsets.js';
-import { DeliveredSends } from './delivered-sends.js';
-import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
+import { countBelow } from '../base/collections/sorted.ts';
+import { instant, plural } from '../base/text/quantities.ts';
+import { hasLongInteger } from '../models/exact-json.ts';
+import { canonicalText, isArray, isRecord } from '../models/json.ts';
+import type { Json } from '../models/model.ts';
+import type { Offsets } from '../models/streams.ts';
+import type { LateResponse, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../sim/message.ts';
+import { CommittedOffsets } from './committed-offsets.ts';
+import { DeliveredSends } from './delivered-sends.ts';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.ts';
 
 type Entry = readonly [offset: number, message: Json];
 

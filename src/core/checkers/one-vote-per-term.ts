@@ -1,7 +1,7 @@
-import type { Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../sim/message.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../sim/message.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.ts';
 
 class OneVotePerTerm implements Listener {
   private readonly context: PropertyContext;

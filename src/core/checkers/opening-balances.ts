@@ -1,6 +1,6 @@
-import { type Balances, bank, type Transfer } from '../models/bank.js';
-import { isRecord } from '../models/json.js';
-import type { History } from '../workloads/history.js';
+import { type Balances, bank, type Transfer } from '../models/bank.ts';
+import { isRecord } from '../models/json.ts';
+import type { History } from '../workloads/history.ts';
 
 /**
  * The maximum number of transfers that may be concurrent with the chosen read. The limit is needed because every subset

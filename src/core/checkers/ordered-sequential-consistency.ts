@@ -1,12 +1,12 @@
-import { instant } from '../base/text/quantities.js';
-import { valueText } from '../models/exact-json.js';
-import { equalJson } from '../models/json.js';
-import type { Json, Model } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import { AppliedCommands } from '../workloads/applied-commands.js';
-import { SEQUENCES } from '../workloads/history.js';
-import { type ClientOperation, operationsOf } from './conditions/operations.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
+import { instant } from '../base/text/quantities.ts';
+import { valueText } from '../models/exact-json.ts';
+import { equalJson } from '../models/json.ts';
+import type { Json, Model } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import { AppliedCommands } from '../workloads/applied-commands.ts';
+import { SEQUENCES } from '../workloads/history.ts';
+import { type ClientOperation, operationsOf } from './conditions/operations.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.ts';
 
 /**
  * The operations of a client session in program order, and the number of them that have been placed in the global

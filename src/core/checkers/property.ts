@@ -1,8 +1,8 @@
-import type { Model } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../sim/message.js';
-import type { World } from '../sim/world.js';
-import type { History, HistoryEvent } from '../workloads/history.js';
+import type { Model } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../sim/message.ts';
+import type { World } from '../sim/world.ts';
+import type { History, HistoryEvent } from '../workloads/history.ts';
 
 /** A point in a node's execution. */
 export interface Moment {

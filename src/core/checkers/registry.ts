@@ -1,15 +1,15 @@
-import { conservation } from './conservation.js';
-import { electionSafety } from './election-safety.js';
-import { exactlyOnce } from './exactly-once.js';
-import { strictSerializable, weakerIsolation } from './isolation.js';
-import { linearizable } from './linearizable.js';
-import { nothingLost } from './nothing-lost.js';
-import { nothingSkipped } from './nothing-skipped.js';
-import { orderedSequentialConsistency } from './ordered-sequential-consistency.js';
-import { builtIn, type PropertyDefinition } from './property.js';
-import { refusedCommands } from './refused-commands.js';
-import { stateMachineSafety } from './state-machine-safety.js';
-import { uniqueIds } from './unique-ids.js';
+import { conservation } from './conservation.ts';
+import { electionSafety } from './election-safety.ts';
+import { exactlyOnce } from './exactly-once.ts';
+import { strictSerializable, weakerIsolation } from './isolation.ts';
+import { linearizable } from './linearizable.ts';
+import { nothingLost } from './nothing-lost.ts';
+import { nothingSkipped } from './nothing-skipped.ts';
+import { orderedSequentialConsistency } from './ordered-sequential-consistency.ts';
+import { builtIn, type PropertyDefinition } from './property.ts';
+import { refusedCommands } from './refused-commands.ts';
+import { stateMachineSafety } from './state-machine-safety.ts';
+import { uniqueIds } from './unique-ids.ts';
 
 /** The protocol-independent safety properties, which workloads and protocol files refer to by name. */
 export const genericProperties: readonly PropertyDefinition[] = builtIn([

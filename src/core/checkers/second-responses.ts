@@ -1,9 +1,9 @@
-import { instant } from '../base/text/quantities.js';
-import { valueText } from '../models/exact-json.js';
-import { equalJson } from '../models/json.js';
-import { isUpdate, type Json, type Model } from '../models/model.js';
-import { type AnsweredTwice, HistoryRecorder } from '../workloads/history-recorder.js';
-import type { PropertyContext } from './property.js';
+import { instant } from '../base/text/quantities.ts';
+import { valueText } from '../models/exact-json.ts';
+import { equalJson } from '../models/json.ts';
+import { isUpdate, type Json, type Model } from '../models/model.ts';
+import { type AnsweredTwice, HistoryRecorder } from '../workloads/history-recorder.ts';
+import type { PropertyContext } from './property.ts';
 
 /** Returns the part of a result that a check relies on, or undefined if there is none. */
 type Reading = (f: string, value: Json) => Json | undefined;

@@ -1,8 +1,8 @@
-import type { Listener } from '../sim/listening/listener.js';
-import type { Condition } from './conditions/condition.js';
-import { monotonicReads as monotonicReadsOf } from './conditions/monotonic-reads.js';
-import { readYourWrites as readYourWritesOf } from './conditions/read-your-writes.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Condition } from './conditions/condition.ts';
+import { monotonicReads as monotonicReadsOf } from './conditions/monotonic-reads.ts';
+import { readYourWrites as readYourWritesOf } from './conditions/read-your-writes.ts';
+import type { PropertyContext, PropertyDefinition } from './property.ts';
 
 /** Checks the whole client history once, at the end of the run. */
 class SessionGuarantee implements Listener {

@@ -1,11 +1,11 @@
-import { Column } from '../models/column.js';
-import { canonicalText } from '../models/json.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.js';
-import { SEQUENCES } from '../workloads/history.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportViolation } from './property.js';
+import { Column } from '../models/column.ts';
+import { canonicalText } from '../models/json.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.ts';
+import { SEQUENCES } from '../workloads/history.ts';
+import type { PropertyContext, PropertyDefinition } from './property.ts';
+import { reportViolation } from './property.ts';
 
 /** The sentinel for an index that no server has applied. */
 const NONE = -1;

@@ -1,9 +1,9 @@
-import { instant } from '../base/text/quantities.js';
-import { stringifyExact } from '../models/exact-json.js';
-import type { LateResponse, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
+import { instant } from '../base/text/quantities.ts';
+import { stringifyExact } from '../models/exact-json.ts';
+import type { LateResponse, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { type PropertyContext, type PropertyDefinition, RESPONSES } from './property.ts';
 
 class UniqueIds implements Listener {
   private readonly context: PropertyContext;

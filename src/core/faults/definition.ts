@@ -1,15 +1,15 @@
-import type { Field, ValuesOf } from '../options/fields.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Interception } from '../sim/network/message-types.js';
-import type { DeployedVersion } from '../sim/process/deployed-version.js';
-import type { OperatorCommand } from '../sim/process/programs.js';
-import type { Draws } from '../sim/random/draws.js';
-import type { RandomStream } from '../sim/random/random.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { Episode } from './episode.js';
-import type { FaultEntry, SubjectKind } from './fault.js';
-import type { Hit } from './hit.js';
-import type { TargetContext } from './targets.js';
+import type { Field, ValuesOf } from '../options/fields.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Interception } from '../sim/network/message-types.ts';
+import type { DeployedVersion } from '../sim/process/deployed-version.ts';
+import type { OperatorCommand } from '../sim/process/programs.ts';
+import type { Draws } from '../sim/random/draws.ts';
+import type { RandomStream } from '../sim/random/random.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Episode } from './episode.ts';
+import type { FaultEntry, SubjectKind } from './fault.ts';
+import type { Hit } from './hit.ts';
+import type { TargetContext } from './targets.ts';
 
 /**
  * Modifier values that refer to a protocol option, a planted bug, a node or a process. These values can be resolved

@@ -1,5 +1,5 @@
-import type { FaultEntry, Groups, Target } from './fault.js';
-import { faultNamed, processOf } from './traits.js';
+import type { FaultEntry, Groups, Target } from './fault.ts';
+import { faultNamed, processOf } from './traits.ts';
 
 /** Noun phrases for membership changes. */
 const changes = { add: 'addition of', remove: 'removal of', transfer: 'leadership transfer to' } as const;

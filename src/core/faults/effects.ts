@@ -1,12 +1,12 @@
-import type { DropReason, FaultEffect, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import { isReflectedIn, type Reconfigure } from '../sim/membership.js';
-import type { Message, NodeId } from '../sim/message.js';
-import type { Episode } from './episode.js';
-import type { FaultEntry } from './fault.js';
-import type { FaultWatcher } from './injector.js';
-import { faultOf, hasDuration, keepsDown, processOf } from './traits.js';
-import { crash } from './verbs/crash.js';
+import type { DropReason, FaultEffect, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import { isReflectedIn, type Reconfigure } from '../sim/membership.ts';
+import type { Message, NodeId } from '../sim/message.ts';
+import type { Episode } from './episode.ts';
+import type { FaultEntry } from './fault.ts';
+import type { FaultWatcher } from './injector.ts';
+import { faultOf, hasDuration, keepsDown, processOf } from './traits.ts';
+import { crash } from './verbs/crash.ts';
 
 type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'corrupted' | 'healed';
 

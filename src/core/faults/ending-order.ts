@@ -1,7 +1,7 @@
 // Orders the faults that end at one instant, so that a process that comes back meets none of them.
-import type { Simulation } from '../sim/simulation.js';
-import type { Episode } from './episode.js';
-import { faultOf } from './traits.js';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Episode } from './episode.ts';
+import { faultOf } from './traits.ts';
 
 /** The end of such a fault runs no process. Examples are a cut and a slow disk. */
 const SURROUNDINGS = 0;

@@ -1,7 +1,7 @@
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import type { RandomStream } from '../sim/random/random.js';
-import type { FaultEntry, SubjectKind } from './fault.js';
-import type { Pair } from './groups.js';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import type { RandomStream } from '../sim/random/random.ts';
+import type { FaultEntry, SubjectKind } from './fault.ts';
+import type { Pair } from './groups.ts';
 
 /** One firing of a fault entry, with its targets and its time span. */
 export interface Episode<Kind extends SubjectKind = SubjectKind, Modifiers = Readonly<Record<string, unknown>>> {

@@ -1,6 +1,6 @@
-import type { MembershipChange } from '../sim/membership.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
+import type { MembershipChange } from '../sim/membership.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
 
 /** Set if a selector chooses only among the servers of one role. `without` names the other servers. */
 interface Among {

@@ -1,7 +1,7 @@
-import type { NodeId } from '../sim/message.js';
-import { drawIndex, drawSome } from '../sim/random/random.js';
-import type { GroupShape, Groups } from './fault.js';
-import { resolveGroups, type TargetContext } from './targets.js';
+import type { NodeId } from '../sim/message.ts';
+import { drawIndex, drawSome } from '../sim/random/random.ts';
+import type { GroupShape, Groups } from './fault.ts';
+import { resolveGroups, type TargetContext } from './targets.ts';
 
 /** A directed pair of nodes. */
 export type Pair = readonly [from: NodeId, to: NodeId];

@@ -1,7 +1,7 @@
-import type { NodeId } from '../sim/message.js';
-import type { FaultSubject, Target } from './fault.js';
-import { cutBy, type Pair } from './groups.js';
-import { nodeNamed, resolveTarget, type TargetContext } from './targets.js';
+import type { NodeId } from '../sim/message.ts';
+import type { FaultSubject, Target } from './fault.ts';
+import { cutBy, type Pair } from './groups.ts';
+import { nodeNamed, resolveTarget, type TargetContext } from './targets.ts';
 
 /** The nodes and directed links that a fault affects. */
 export interface Hit {

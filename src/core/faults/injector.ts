@@ -1,19 +1,19 @@
-import type { FileRecord } from '../sim/disk/file-record.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import { type Interception, PASS } from '../sim/network/message-types.js';
-import { type RandomStream, randomStream } from '../sim/random/random.js';
-import type { Simulation } from '../sim/simulation.js';
-import { endAmong } from './ending-order.js';
-import type { DiskPosition, Episode, ExtraLoad } from './episode.js';
-import type { FaultEntry, NemesisEntry } from './fault.js';
-import { hitBy } from './hit.js';
-import { asFaultEntry, drawFaults, drawNetwork, drawTriggeredFaults } from './nemesis.js';
-import { type LimitsPlan, NemesisLimits } from './nemesis-limits.js';
-import { type FaultRecovery, type FaultRequest, isRecovered, requestedEntry } from './requests.js';
-import type { Parties, TargetContext } from './targets.js';
-import { faultOf, hasDuration } from './traits.js';
-import { listenerFor, MESSAGE_EVENTS, TriggerWatch } from './trigger-watch.js';
+import type { FileRecord } from '../sim/disk/file-record.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import { type Interception, PASS } from '../sim/network/message-types.ts';
+import { type RandomStream, randomStream } from '../sim/random/random.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import { endAmong } from './ending-order.ts';
+import type { DiskPosition, Episode, ExtraLoad } from './episode.ts';
+import type { FaultEntry, NemesisEntry } from './fault.ts';
+import { hitBy } from './hit.ts';
+import { asFaultEntry, drawFaults, drawNetwork, drawTriggeredFaults } from './nemesis.ts';
+import { type LimitsPlan, NemesisLimits } from './nemesis-limits.ts';
+import { type FaultRecovery, type FaultRequest, isRecovered, requestedEntry } from './requests.ts';
+import type { Parties, TargetContext } from './targets.ts';
+import { faultOf, hasDuration } from './traits.ts';
+import { listenerFor, MESSAGE_EVENTS, TriggerWatch } from './trigger-watch.ts';
 
 /** An observer that is notified when faults start and end, and when the settle phase begins. */
 export interface FaultWatcher {

@@ -1,8 +1,8 @@
-import type { NodeId } from '../sim/message.js';
-import type { World } from '../sim/world.js';
-import type { Episode } from './episode.js';
-import type { FaultEntry, NemesisEntry } from './fault.js';
-import { faultOf } from './traits.js';
+import type { NodeId } from '../sim/message.ts';
+import type { World } from '../sim/world.ts';
+import type { Episode } from './episode.ts';
+import type { FaultEntry, NemesisEntry } from './fault.ts';
+import { faultOf } from './traits.ts';
 
 /**
  * Returns true if a quorum of the members (by default a majority) would still be running and able to exchange messages

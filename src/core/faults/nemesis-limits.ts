@@ -1,11 +1,11 @@
-import type { NodeId } from '../sim/message.js';
-import type { Episode } from './episode.js';
-import type { FaultEntry, NemesisEntry, NemesisPlan } from './fault.js';
-import type { Hit } from './hit.js';
-import { leavesMajority, mayDisable, mayStopOneOf } from './majority-guard.js';
-import type { TargetContext } from './targets.js';
-import { faultOf } from './traits.js';
-import { crash } from './verbs/crash.js';
+import type { NodeId } from '../sim/message.ts';
+import type { Episode } from './episode.ts';
+import type { FaultEntry, NemesisEntry, NemesisPlan } from './fault.ts';
+import type { Hit } from './hit.ts';
+import { leavesMajority, mayDisable, mayStopOneOf } from './majority-guard.ts';
+import type { TargetContext } from './targets.ts';
+import { faultOf } from './traits.ts';
+import { crash } from './verbs/crash.ts';
 
 export interface LimitsPlan {
   readonly nemesis: NemesisPlan | null;

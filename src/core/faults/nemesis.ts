@@ -1,9 +1,9 @@
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import { constant } from '../sim/random/distributions.js';
-import { naturalLog } from '../sim/random/exact-math.js';
-import { drawSome, type RandomStream, randomStream } from '../sim/random/random.js';
-import type { FaultEntry, NemesisEntry, NemesisPlan, Trigger } from './fault.js';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import { constant } from '../sim/random/distributions.ts';
+import { naturalLog } from '../sim/random/exact-math.ts';
+import { drawSome, type RandomStream, randomStream } from '../sim/random/random.ts';
+import type { FaultEntry, NemesisEntry, NemesisPlan, Trigger } from './fault.ts';
 
 /** One scheduled firing of a nemesis entry. */
 export interface DrawnFault {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../sim/message.js';
-import type { Pair } from './groups.js';
+import type { NodeId } from '../sim/message.ts';
+import type { Pair } from './groups.ts';
 
 /** Whether a node would reach a majority of the members in both directions if only these links were cut. */
 export function reachesMajority(node: NodeId, members: readonly NodeId[], cut: readonly Pair[]): boolean {

@@ -1,6 +1,6 @@
-import type { Episode } from './episode.js';
-import { faultOf, keepsDown } from './traits.js';
-import { flood } from './verbs/flood.js';
+import type { Episode } from './episode.ts';
+import { faultOf, keepsDown } from './traits.ts';
+import { flood } from './verbs/flood.ts';
 
 /** The faults that earlier faults leave nothing to act on. */
 export function redundantAmong(episodes: readonly Episode[]): ReadonlySet<Episode> {

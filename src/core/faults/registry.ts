@@ -1,20 +1,20 @@
-import type { FaultDefinition } from './definition.js';
-import { backup, restore } from './verbs/backup.js';
-import { byzantine } from './verbs/byzantine.js';
-import { clock } from './verbs/clock.js';
-import { crash, restart } from './verbs/crash.js';
-import { block, isolate, partition } from './verbs/cuts.js';
-import { deploy } from './verbs/deploy.js';
-import { disk } from './verbs/disk.js';
-import { exec } from './verbs/exec.js';
-import { flood } from './verbs/flood.js';
-import { heal } from './verbs/heal.js';
-import { link } from './verbs/link.js';
-import { message } from './verbs/message.js';
-import { pause } from './verbs/pause.js';
-import { reconfigure } from './verbs/reconfigure.js';
-import { slow } from './verbs/slow.js';
-import { kill, stop } from './verbs/terminate.js';
+import type { FaultDefinition } from './definition.ts';
+import { backup, restore } from './verbs/backup.ts';
+import { byzantine } from './verbs/byzantine.ts';
+import { clock } from './verbs/clock.ts';
+import { crash, restart } from './verbs/crash.ts';
+import { block, isolate, partition } from './verbs/cuts.ts';
+import { deploy } from './verbs/deploy.ts';
+import { disk } from './verbs/disk.ts';
+import { exec } from './verbs/exec.ts';
+import { flood } from './verbs/flood.ts';
+import { heal } from './verbs/heal.ts';
+import { link } from './verbs/link.ts';
+import { message } from './verbs/message.ts';
+import { pause } from './verbs/pause.ts';
+import { reconfigure } from './verbs/reconfigure.ts';
+import { slow } from './verbs/slow.ts';
+import { kill, stop } from './verbs/terminate.ts';
 
 /** All faults, in the order in which the reference lists them. */
 export const faults: readonly FaultDefinition[] = [

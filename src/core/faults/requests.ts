@@ -1,7 +1,7 @@
 // A test that runs as a node starts and ends faults by reporting observations.
-import type { NodeId } from '../sim/message.js';
-import type { Episode } from './episode.js';
-import type { FaultEntry, Target } from './fault.js';
+import type { NodeId } from '../sim/message.ts';
+import type { Episode } from './episode.ts';
+import type { FaultEntry, Target } from './fault.ts';
 
 /** Starts a fault that lasts until a `FaultRecovery` ends it. */
 export interface FaultRequest {

@@ -1,7 +1,7 @@
-import type { NodeId } from '../sim/message.js';
-import { drawSome, type RandomStream } from '../sim/random/random.js';
-import type { World } from '../sim/world.js';
-import type { Target } from './fault.js';
+import type { NodeId } from '../sim/message.ts';
+import { drawSome, type RandomStream } from '../sim/random/random.ts';
+import type { World } from '../sim/world.ts';
+import type { Target } from './fault.ts';
 
 /** The nodes involved in the event that matched a trigger. */
 export interface Parties {

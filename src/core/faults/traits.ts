@@ -1,6 +1,6 @@
-import type { FaultDefinition } from './definition.js';
-import type { FaultEntry } from './fault.js';
-import { faults } from './registry.js';
+import type { FaultDefinition } from './definition.ts';
+import type { FaultEntry } from './fault.ts';
+import { faults } from './registry.ts';
 
 type Written = Pick<FaultEntry, 'verb' | 'modifiers'>;
 

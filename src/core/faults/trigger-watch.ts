@@ -1,12 +1,12 @@
-import { FILES, type FileRecord } from '../sim/disk/file-record.js';
-import { matchesPath } from '../sim/disk/path-pattern.js';
-import { type Listener, listenerMethod } from '../sim/listening/listener.js';
-import type { Observation } from '../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { World } from '../sim/world.js';
-import type { Target, Trigger } from './fault.js';
-import { hasRole, regionsOf } from './targets.js';
+import { FILES, type FileRecord } from '../sim/disk/file-record.ts';
+import { matchesPath } from '../sim/disk/path-pattern.ts';
+import { type Listener, listenerMethod } from '../sim/listening/listener.ts';
+import type { Observation } from '../sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { World } from '../sim/world.ts';
+import type { Target, Trigger } from './fault.ts';
+import { hasRole, regionsOf } from './targets.ts';
 
 /** The events whose subject is a message type, each with the moment at which it sees the message. */
 export const MESSAGE_EVENTS = { send: 'leaving', sent: 'left', deliver: 'arriving' } as const;

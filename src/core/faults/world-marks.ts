@@ -1,9 +1,9 @@
-import type { DropReason, FaultEffect, Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { Message, NodeId } from '../sim/message.js';
-import type { Episode } from './episode.js';
-import type { FaultWatcher } from './injector.js';
-import { faultOf, hasDuration } from './traits.js';
+import type { DropReason, FaultEffect, Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { Message, NodeId } from '../sim/message.ts';
+import type { Episode } from './episode.ts';
+import type { FaultWatcher } from './injector.ts';
+import { faultOf, hasDuration } from './traits.ts';
 
 /** Coverage marks that apply to every protocol. Each coverage mark shows that a fault had an effect. */
 export const worldMarks = {

@@ -1,5 +1,5 @@
-import type { Json } from '../models/model.js';
-import { eventTypes } from './parsed-event.js';
+import type { Json } from '../models/model.ts';
+import { eventTypes } from './parsed-event.ts';
 
 /** The fields of a record, under the names that the file uses. */
 export type Fields = { readonly [name: string]: Json };

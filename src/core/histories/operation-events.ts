@@ -1,12 +1,12 @@
-import { counter } from '../models/counter.js';
-import { canonicalText, isArray } from '../models/json.js';
-import { log } from '../models/log.js';
-import type { Json, Model } from '../models/model.js';
-import { register } from '../models/register.js';
-import type { HistoryEvent } from '../workloads/history.js';
-import type { EventTaker, ParsedEvent } from './parsed-event.js';
-import { HistoryProblem } from './problem.js';
-import type { UsedValues } from './used-values.js';
+import { counter } from '../models/counter.ts';
+import { canonicalText, isArray } from '../models/json.ts';
+import { log } from '../models/log.ts';
+import type { Json, Model } from '../models/model.ts';
+import { register } from '../models/register.ts';
+import type { HistoryEvent } from '../workloads/history.ts';
+import type { EventTaker, ParsedEvent } from './parsed-event.ts';
+import { HistoryProblem } from './problem.ts';
+import type { UsedValues } from './used-values.ts';
 
 /** A store that keeps a log or a counter under a key returns nil until the first update. */
 const NEVER_WRITTEN = new Map<unknown, Json>([

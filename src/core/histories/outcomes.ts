@@ -1,7 +1,7 @@
-import { equalJson } from '../models/json.js';
-import type { Json } from '../models/model.js';
-import type { Outcome } from './parsed-event.js';
-import { shown, type Warnings } from './warnings.js';
+import { equalJson } from '../models/json.ts';
+import type { Json } from '../models/model.ts';
+import type { Outcome } from './parsed-event.ts';
+import { shown, type Warnings } from './warnings.ts';
 
 /** As the result of a write, these words say only that it succeeded. */
 const ACKNOWLEDGEMENTS = ['ok', 'true', 'success', 'succeeded', 'done', 'completed'];

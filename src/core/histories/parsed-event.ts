@@ -1,5 +1,5 @@
-import type { Json } from '../models/model.js';
-import type { HistoryEvent } from '../workloads/history.js';
+import type { Json } from '../models/model.ts';
+import type { HistoryEvent } from '../workloads/history.ts';
 
 /** An event as it appears in a file, before it is interpreted for a model. */
 export interface ParsedEvent extends Omit<HistoryEvent, 'key'> {

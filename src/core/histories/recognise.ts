@@ -1,10 +1,10 @@
-import { nearest } from '../base/text/nearest.js';
-import { isArray, isRecord } from '../models/json.js';
-import type { Json, Model } from '../models/model.js';
-import { models } from '../models/registry.js';
-import type { HistoryEvent } from '../workloads/history.js';
-import { isPair, namesOf } from './operation-events.js';
-import type { ParsedEvent } from './parsed-event.js';
+import { nearest } from '../base/text/nearest.ts';
+import { isArray, isRecord } from '../models/json.ts';
+import type { Json, Model } from '../models/model.ts';
+import { models } from '../models/registry.ts';
+import type { HistoryEvent } from '../workloads/history.ts';
+import { isPair, namesOf } from './operation-events.ts';
+import type { ParsedEvent } from './parsed-event.ts';
 
 /** Whether the operations are transactions, which are lists of micro-operations with their own keys. */
 export function areTransactions(events: readonly ParsedEvent[]): boolean {

@@ -1,10 +1,10 @@
-import { counter } from '../models/counter.js';
-import type { Json, Model } from '../models/model.js';
-import { isBuiltIn } from '../models/origin.js';
-import { models } from '../models/registry.js';
-import type { HistoryEvent } from '../workloads/history.js';
-import { isInformative, isStatusText } from './outcomes.js';
-import { shown, type Warnings } from './warnings.js';
+import { counter } from '../models/counter.ts';
+import type { Json, Model } from '../models/model.ts';
+import { isBuiltIn } from '../models/origin.ts';
+import { models } from '../models/registry.ts';
+import type { HistoryEvent } from '../workloads/history.ts';
+import { isInformative, isStatusText } from './outcomes.ts';
+import { shown, type Warnings } from './warnings.ts';
 
 interface EventTraits {
   readonly isRead: boolean;

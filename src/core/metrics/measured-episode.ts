@@ -1,4 +1,4 @@
-import type { Microseconds, NodeId } from '../sim/message.js';
+import type { Microseconds, NodeId } from '../sim/message.ts';
 
 /** A server that a fault disabled. */
 export interface Disabled {

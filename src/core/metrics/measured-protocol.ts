@@ -1,4 +1,4 @@
-import type { Listener } from '../sim/listening/listener.js';
+import type { Listener } from '../sim/listening/listener.ts';
 
 // The parts of a protocol's definition that only the metrics read.
 

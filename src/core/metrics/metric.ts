@@ -1,21 +1,21 @@
-import type { Model } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import type { Replicas } from '../sim/replicated-logs.js';
-import type { World } from '../sim/world.js';
-import type { Outages } from './availability/outages.js';
-import type { Service } from './availability/service.js';
-import type { MeasuredWindow } from './availability/window.js';
-import type { MeasuredEpisode } from './measured-episode.js';
-import type { BallotsDefinition, ElectionsDefinition, Losses, TransactionsDefinition } from './measured-protocol.js';
-import { MeasuredByNodes } from './protocol/measured-by-nodes.js';
-import type { Statistics, Unit } from './statistics/statistics.js';
-import type { Disturbances } from './timeline/disturbances.js';
-import type { Failure } from './timeline/failures.js';
-import type { Incident } from './timeline/incidents.js';
-import { type MeasuredPeriod, NEVER } from './timeline/periods.js';
-import type { Fault, Timeline } from './timeline/timeline.js';
-import type { Vacancy } from './timeline/vacancies.js';
+import type { Model } from '../models/model.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import type { Replicas } from '../sim/replicated-logs.ts';
+import type { World } from '../sim/world.ts';
+import type { Outages } from './availability/outages.ts';
+import type { Service } from './availability/service.ts';
+import type { MeasuredWindow } from './availability/window.ts';
+import type { MeasuredEpisode } from './measured-episode.ts';
+import type { BallotsDefinition, ElectionsDefinition, Losses, TransactionsDefinition } from './measured-protocol.ts';
+import { MeasuredByNodes } from './protocol/measured-by-nodes.ts';
+import type { Statistics, Unit } from './statistics/statistics.ts';
+import type { Disturbances } from './timeline/disturbances.ts';
+import type { Failure } from './timeline/failures.ts';
+import type { Incident } from './timeline/incidents.ts';
+import { type MeasuredPeriod, NEVER } from './timeline/periods.ts';
+import type { Fault, Timeline } from './timeline/timeline.ts';
+import type { Vacancy } from './timeline/vacancies.ts';
 
 /** What the built-in metrics need to know about a protocol. See `ProtocolDefinition` for the meaning of the fields. */
 export interface MeasuredProtocol {

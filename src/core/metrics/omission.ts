@@ -1,4 +1,4 @@
-import type { MeasuredRun, MetricsContext, Sample } from './metric.js';
+import type { MeasuredRun, MetricsContext, Sample } from './metric.ts';
 
 export type Values = readonly Sample['value'][];
 

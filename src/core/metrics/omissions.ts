@@ -1,18 +1,18 @@
 // The events that the definition of a metric leaves out. They are measured too, so that a bound cannot pass silently
 // because of them.
 
-import { availableTime } from './availability/availability.js';
-import { settlePhaseOmission } from './availability/fault-phase.js';
-import { START_UP_TIME, unaskedAtStart } from './availability/start-up.js';
-import { TOTAL_OUTAGE } from './availability/total-outage.js';
-import { firstDetectionOf, isCutShort, LAST_DETECTION, lastDetectionOf } from './leadership/detection.js';
-import { unloggedFailovers } from './leadership/unlogged-failovers.js';
-import type { MeasuredRun } from './metric.js';
-import type { Omission, Values } from './omission.js';
-import { runLimitOmissions } from './run-limits.js';
-import type { Failure } from './timeline/failures.js';
-import { clipped, coverageOf, lengthOf, merged, NEVER, type Period, totalOf } from './timeline/periods.js';
-import { isAbandoned, isFailover, type Vacancy } from './timeline/vacancies.js';
+import { availableTime } from './availability/availability.ts';
+import { settlePhaseOmission } from './availability/fault-phase.ts';
+import { START_UP_TIME, unaskedAtStart } from './availability/start-up.ts';
+import { TOTAL_OUTAGE } from './availability/total-outage.ts';
+import { firstDetectionOf, isCutShort, LAST_DETECTION, lastDetectionOf } from './leadership/detection.ts';
+import { unloggedFailovers } from './leadership/unlogged-failovers.ts';
+import type { MeasuredRun } from './metric.ts';
+import type { Omission, Values } from './omission.ts';
+import { runLimitOmissions } from './run-limits.ts';
+import type { Failure } from './timeline/failures.ts';
+import { clipped, coverageOf, lengthOf, merged, NEVER, type Period, totalOf } from './timeline/periods.ts';
+import { isAbandoned, isFailover, type Vacancy } from './timeline/vacancies.ts';
 
 const OPEN_STALL = {
   what: 'leaves out the rest of a stall that is in progress when the clients stop writing',

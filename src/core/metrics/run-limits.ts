@@ -1,26 +1,26 @@
 // What a metric leaves out because the run ends too early. The figures are true of the run, so none of these omissions
 // changes a verdict.
 
-import { LOST_WRITES } from './availability/lost-writes.js';
-import { CLIENT_OUTAGE, LONGEST_OUTAGE, RECOVERY_TIME, UNAVAILABILITY } from './availability/outage-metrics.js';
-import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from './availability/total-outage.js';
+import { LOST_WRITES } from './availability/lost-writes.ts';
+import { CLIENT_OUTAGE, LONGEST_OUTAGE, RECOVERY_TIME, UNAVAILABILITY } from './availability/outage-metrics.ts';
+import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from './availability/total-outage.ts';
 import {
   DETECTION_TIME,
   firstDetectionOf,
   isCutShort,
   LAST_DETECTION,
   lastDetectionOf,
-} from './leadership/detection.js';
-import { SPLIT_BRAIN_TIME } from './leadership/split-brain.js';
-import type { MeasuredRun, Sample } from './metric.js';
-import type { Omission } from './omission.js';
-import { MISTAKES } from './protocol/detectors.js';
-import { IN_DOUBT_TIME } from './protocol/in-doubt.js';
-import { transactionMeterOf } from './protocol/transactions.js';
-import type { Failure } from './timeline/failures.js';
-import { NEVER } from './timeline/periods.js';
-import { type Fault, stateAt } from './timeline/timeline.js';
-import { isFailover, type Vacancy } from './timeline/vacancies.js';
+} from './leadership/detection.ts';
+import { SPLIT_BRAIN_TIME } from './leadership/split-brain.ts';
+import type { MeasuredRun, Sample } from './metric.ts';
+import type { Omission } from './omission.ts';
+import { MISTAKES } from './protocol/detectors.ts';
+import { IN_DOUBT_TIME } from './protocol/in-doubt.ts';
+import { transactionMeterOf } from './protocol/transactions.ts';
+import type { Failure } from './timeline/failures.ts';
+import { NEVER } from './timeline/periods.ts';
+import { type Fault, stateAt } from './timeline/timeline.ts';
+import { isFailover, type Vacancy } from './timeline/vacancies.ts';
 
 const WITHOUT_FAULTS = `${MISTAKES}.without-faults`;
 

@@ -1,6 +1,6 @@
-import { isRecord } from './json.js';
-import type { Effect, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { isRecord } from './json.ts';
+import type { Effect, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** Balances by account. */
 export type Balances = { readonly [account: string]: number };

@@ -1,4 +1,4 @@
-import type { Json, Operation } from './model.js';
+import type { Json, Operation } from './model.ts';
 
 /** A client's command. The pair of `session` and `sequence` identifies it and stays the same across retries. */
 export interface Request {

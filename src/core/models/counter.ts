@@ -1,5 +1,5 @@
-import type { Effect, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import type { Effect, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** A counter that starts at 0. A lost or duplicated increment is visible in the next read. */
 export const counter: Model<number> = builtIn({

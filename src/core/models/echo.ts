@@ -1,5 +1,5 @@
-import type { Model } from './model.js';
-import { builtIn } from './origin.js';
+import type { Model } from './model.ts';
+import { builtIn } from './origin.ts';
 
 export const echoModel: Model = builtIn({
   name: 'echo',

@@ -6,7 +6,7 @@
  * stack on deeply nested input.
  */
 
-import { keepingContents } from './json.js';
+import { keepingContents } from './json.ts';
 
 /** Matches 16 consecutive digits. An integer with fewer digits is always below 2^53. */
 const LONG_DIGITS = /\d{16}/;

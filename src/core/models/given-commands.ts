@@ -1,5 +1,5 @@
-import type { Request } from './client.js';
-import { EXTRA_LOAD_SESSIONS } from './extra-load.js';
+import type { Request } from './client.ts';
+import { EXTRA_LOAD_SESSIONS } from './extra-load.ts';
 
 /** The first session ID of the commands in a given state. Like background load, they have no client. */
 export const GIVEN_SESSIONS = 1.5 * EXTRA_LOAD_SESSIONS;

@@ -1,5 +1,5 @@
-import { haveEqualParts } from '../base/collections/equality.js';
-import type { Json } from './model.js';
+import { haveEqualParts } from '../base/collections/equality.ts';
+import type { Json } from './model.ts';
 
 /** Returns true if two JSON values are deeply equal, ignoring undefined fields and the order of fields. */
 export function equalJson(left: Json, right: Json): boolean {

@@ -1,5 +1,5 @@
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** A key-value store of strings. Every key starts as '', and `append` concatenates. */
 export const kv: Model<string> = builtIn({

@@ -1,6 +1,6 @@
-import { isArray } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { isArray } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** Lists by key. A missing key is an empty list. */
 export type Lists = { readonly [key: string]: readonly Json[] };

@@ -1,6 +1,6 @@
-import { equalJson, isRecord } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { equalJson, isRecord } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /**
  * The state of a lock. `owner` is valid only while the lock is held. `token` counts acquisitions and is the latest

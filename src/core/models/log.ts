@@ -1,6 +1,6 @@
-import { equalJson, isArray } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { equalJson, isArray } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** An append-only log that starts empty. A read returns all entries. */
 export const log: Model<readonly Json[]> = builtIn({

@@ -1,4 +1,4 @@
-import { Column } from './column.js';
+import { Column } from './column.ts';
 
 type Fields = Record<string, unknown>;
 

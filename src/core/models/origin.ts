@@ -1,6 +1,6 @@
 /** Distinguishes the built-in models, whose shortcuts are tested, from those that users write or derive. */
 
-import type { Json, Model } from './model.js';
+import type { Json, Model } from './model.ts';
 
 /** The built-in models, by their `apply`. A flag would not do, because a derived model would copy it. */
 const originals = new WeakMap<object, { readonly model: Model; readonly readsKey: boolean }>();

@@ -1,5 +1,5 @@
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** A FIFO queue that starts empty (the example in Herlihy & Wing 1990). */
 export const queue: Model<readonly Json[]> = builtIn({

@@ -1,6 +1,6 @@
-import { equalJson, isArray } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { equalJson, isArray } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /**
  * One register per key, initially null. `cas` takes `[from, to]` and fails unless the register holds `from` (Herlihy &

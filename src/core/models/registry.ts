@@ -1,12 +1,12 @@
-import { bank } from './bank.js';
-import { counter } from './counter.js';
-import { kv } from './kv.js';
-import { lock } from './lock.js';
-import { log } from './log.js';
-import type { Model } from './model.js';
-import { queue } from './queue.js';
-import { casRegister, register } from './register.js';
-import { set } from './set.js';
+import { bank } from './bank.ts';
+import { counter } from './counter.ts';
+import { kv } from './kv.ts';
+import { lock } from './lock.ts';
+import { log } from './log.ts';
+import type { Model } from './model.ts';
+import { queue } from './queue.ts';
+import { casRegister, register } from './register.ts';
+import { set } from './set.ts';
 
 /** All sequential models, in display order. */
 export const models: readonly Model[] = [register, casRegister, kv, counter, log, lock, set, queue, bank].map(erased);

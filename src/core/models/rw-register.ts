@@ -1,7 +1,7 @@
-import { isArray } from './json.js';
-import { hasWriteStep } from './list-append.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { isArray } from './json.ts';
+import { hasWriteStep } from './list-append.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** Registers by key. A missing key holds null. */
 type Registers = { readonly [key: string]: Json };

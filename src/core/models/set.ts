@@ -1,7 +1,7 @@
-import { firstIndex } from '../base/collections/sorted.js';
-import { compareJson, isArray } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { firstIndex } from '../base/collections/sorted.ts';
+import { compareJson, isArray } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** A grow-only set that starts empty. A read returns the members sorted, but clients may report them in any order. */
 export const set: Model<readonly Json[]> = builtIn({

@@ -1,6 +1,6 @@
-import { isArray, isRecord } from './json.js';
-import type { Effect, Json, Model, Operation } from './model.js';
-import { builtIn } from './origin.js';
+import { isArray, isRecord } from './json.ts';
+import type { Effect, Json, Model, Operation } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** Messages by key. A message's index is its offset. */
 type Logs = { readonly [key: string]: readonly Json[] };

@@ -1,5 +1,5 @@
-import type { Model } from './model.js';
-import { builtIn } from './origin.js';
+import type { Model } from './model.ts';
+import { builtIn } from './origin.ts';
 
 /** An ID generator. The generator has no sequential specification, because any unused ID is a correct result. */
 export const uniqueIdsModel: Model = builtIn({

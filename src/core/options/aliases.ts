@@ -1,4 +1,4 @@
-import type { Field } from './fields.js';
+import type { Field } from './fields.ts';
 
 /** Returns the name of the entry that has `key` as its alias, or `key` itself if there is none. */
 export function currentName(table: Readonly<Record<string, object>>, key: string): string {

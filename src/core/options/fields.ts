@@ -1,4 +1,4 @@
-import type { Distribution } from '../sim/random/distribution.js';
+import type { Distribution } from '../sim/random/distribution.ts';
 
 /**
  * The declaration of an option that a scenario can set for a protocol, fault or workload. The validator, the JSON

@@ -1,5 +1,5 @@
-import { nearest } from '../base/text/nearest.js';
-import { UsageError } from './usage-error.js';
+import { nearest } from '../base/text/nearest.ts';
+import { UsageError } from './usage-error.ts';
 
 /** @throws UsageError if an unknown option has a value */
 export function refuseUnknownOptions(name: string, options: object | undefined, known: readonly string[]): void {

@@ -1,4 +1,4 @@
-import { editDistance, nearest } from '../base/text/nearest.js';
+import { editDistance, nearest } from '../base/text/nearest.ts';
 
 /**
  * Synonyms for each name, as used by Jepsen, Chaos Mesh, Toxiproxy, netem and the literature. Case, `-` and `_` are

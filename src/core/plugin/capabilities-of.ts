@@ -1,4 +1,4 @@
-import { type Capabilities, NODE_CLASSES } from './capabilities.js';
+import { type Capabilities, NODE_CLASSES } from './capabilities.ts';
 
 /**
  * The key under which a loaded definition carries its plugin. Object spread copies it, and it cannot collide with a field

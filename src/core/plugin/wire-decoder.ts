@@ -1,4 +1,4 @@
-import type { Message, NodeId } from '../sim/message.js';
+import type { Message, NodeId } from '../sim/message.ts';
 
 /** Finds the applications' messages in the packets of a run. */
 export interface WireDecoder {

@@ -1,9 +1,9 @@
-import { builtIn } from '../checkers/property.js';
-import type { Field, Fields } from '../options/fields.js';
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import type { Message } from '../sim/message.js';
-import { defineProtocol } from './define.js';
-import type { BugDefinition, NodeClass, ProtocolDefinition, ProtocolSource } from './definition.js';
+import { builtIn } from '../checkers/property.ts';
+import type { Field, Fields } from '../options/fields.ts';
+import { capabilitiesOf } from '../plugin/capabilities-of.ts';
+import type { Message } from '../sim/message.ts';
+import { defineProtocol } from './define.ts';
+import type { BugDefinition, NodeClass, ProtocolDefinition, ProtocolSource } from './definition.ts';
 
 /** The symbol is registered because a protocol file may import a different copy of splitbrain. */
 const BUILT_IN = Symbol.for('splitbrain.builtIn');

@@ -1,5 +1,5 @@
-import { nearest } from '../base/text/nearest.js';
-import { classesOf, type Report } from './check-rules.js';
+import { nearest } from '../base/text/nearest.ts';
+import { classesOf, type Report } from './check-rules.ts';
 
 type NodeClasses = ReturnType<typeof classesOf>;
 

@@ -1,6 +1,6 @@
-import { nearest } from '../base/text/nearest.js';
-import type { Field } from '../options/fields.js';
-import { describe, isRecord, type Report } from './check-rules.js';
+import { nearest } from '../base/text/nearest.ts';
+import type { Field } from '../options/fields.ts';
+import { describe, isRecord, type Report } from './check-rules.ts';
 
 /** The type of the default value, and an example of one, for each option type. */
 const defaults: Readonly<Record<Field['kind'], { readonly type: string; readonly example: string }>> = {

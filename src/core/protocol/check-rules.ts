@@ -1,7 +1,7 @@
-import { nearest } from '../base/text/nearest.js';
-import { genericProperties } from '../checkers/registry.js';
-import type { Unit } from '../metrics/statistics/statistics.js';
-import type { PictureDefinition } from './picture-definition.js';
+import { nearest } from '../base/text/nearest.ts';
+import { genericProperties } from '../checkers/registry.ts';
+import type { Unit } from '../metrics/statistics/statistics.ts';
+import type { PictureDefinition } from './picture-definition.ts';
 
 export type Report = (problem: string) => void;
 /** Validates the field at `path`, such as `bugs[0].node`, and reports any problems. */

@@ -1,9 +1,9 @@
-import { nearest } from '../base/text/nearest.js';
-import { synonymOf } from '../options/synonyms.js';
-import { checkHandlers } from './check-handlers.js';
-import { checkOptions } from './check-options.js';
-import { describe, isClass, isRecord, type Report, type Rule, rules } from './check-rules.js';
-import type { ProtocolDefinition } from './definition.js';
+import { nearest } from '../base/text/nearest.ts';
+import { synonymOf } from '../options/synonyms.ts';
+import { checkHandlers } from './check-handlers.ts';
+import { checkOptions } from './check-options.ts';
+import { describe, isClass, isRecord, type Report, type Rule, rules } from './check-rules.ts';
+import type { ProtocolDefinition } from './definition.ts';
 
 /** Thrown by `defineProtocol` for an invalid definition. The error lists every problem that was found. */
 export class ProtocolSourceError extends TypeError {

@@ -1,12 +1,12 @@
-import type { LivenessContext, LivenessProperty } from '../checkers/liveness/property.js';
-import { livenessProperties } from '../checkers/liveness/registry.js';
-import type { PropertyDefinition } from '../checkers/property.js';
-import { genericProperties } from '../checkers/registry.js';
-import type { Message } from '../sim/message.js';
-import { checkSource } from './check-source.js';
-import { crashRecovery } from './crash-recovery.js';
-import type { ProtocolDefinition, ProtocolSource } from './definition.js';
-import { withScopedPromises } from './inherited-promises.js';
+import type { LivenessContext, LivenessProperty } from '../checkers/liveness/property.ts';
+import { livenessProperties } from '../checkers/liveness/registry.ts';
+import type { PropertyDefinition } from '../checkers/property.ts';
+import { genericProperties } from '../checkers/registry.ts';
+import type { Message } from '../sim/message.ts';
+import { checkSource } from './check-source.ts';
+import { crashRecovery } from './crash-recovery.ts';
+import type { ProtocolDefinition, ProtocolSource } from './definition.ts';
+import { withScopedPromises } from './inherited-promises.ts';
 
 /** The default `source` of a definition. */
 const ITS_OWN_FILE = 'its own file';

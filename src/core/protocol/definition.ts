@@ -1,26 +1,26 @@
-import type { LivenessMonitor } from '../checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../checkers/liveness/property.js';
-import type { View } from '../checkers/liveness/view.js';
-import type { PropertyDefinition } from '../checkers/property.js';
+import type { LivenessMonitor } from '../checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../checkers/liveness/property.ts';
+import type { View } from '../checkers/liveness/view.ts';
+import type { PropertyDefinition } from '../checkers/property.ts';
 import type {
   BallotsDefinition,
   ElectionsDefinition,
   Losses,
   TransactionsDefinition,
-} from '../metrics/measured-protocol.js';
-import type { MetricsDefinition } from '../metrics/metric.js';
-import type { Model } from '../models/model.js';
-import type { Fields } from '../options/fields.js';
-import type { Lie } from '../sim/lie.js';
-import type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../sim/message.js';
-import type { Host, Process } from '../sim/node.js';
-import type { Capacity } from '../sim/node-plan.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import type { Status, World } from '../sim/world.js';
-import type { WorkloadDefinition } from '../workloads/workload.js';
-import type { ExamplesDefinition } from './examples.js';
-import type { PictureDefinition } from './picture-definition.js';
-import type { Timing } from './timing.js';
+} from '../metrics/measured-protocol.ts';
+import type { MetricsDefinition } from '../metrics/metric.ts';
+import type { Model } from '../models/model.ts';
+import type { Fields } from '../options/fields.ts';
+import type { Lie } from '../sim/lie.ts';
+import type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../sim/message.ts';
+import type { Host, Process } from '../sim/node.ts';
+import type { Capacity } from '../sim/node-plan.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import type { Status, World } from '../sim/world.ts';
+import type { WorkloadDefinition } from '../workloads/workload.ts';
+import type { ExamplesDefinition } from './examples.ts';
+import type { PictureDefinition } from './picture-definition.ts';
+import type { Timing } from './timing.ts';
 
 /** A node class. The engine creates a new instance at every start and restart. */
 export type NodeClass = new (host: Host) => Process;
@@ -408,7 +408,7 @@ export interface ProtocolDefinition {
 
 // A protocol's custom metrics may read the whole protocol definition. Declaring the type here keeps metrics/
 // independent of protocols/.
-declare module '../metrics/metric.js' {
+declare module '../metrics/metric.ts' {
   interface MeasuredProtocol extends ProtocolDefinition {}
 }
 

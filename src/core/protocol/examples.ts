@@ -1,7 +1,7 @@
-import type { Disk } from '../sim/disk/disk-types.js';
-import type { Observation } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import type { Process } from '../sim/node.js';
+import type { Disk } from '../sim/disk/disk-types.ts';
+import type { Observation } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { Process } from '../sim/node.ts';
 
 /** A ballot as a scenario writes it: `2`, or `[2, n1]` with its proposer. */
 export interface WrittenBallot {

@@ -1,5 +1,5 @@
-import { asRange } from '../base/text/written-durations.js';
-import type { Distribution } from '../sim/random/distribution.js';
+import { asRange } from '../base/text/written-durations.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
 
 /**
  * Warns about an election timeout that is a fixed value instead of a range. A fixed value is typically the result of

@@ -1,4 +1,4 @@
-import type { Cell } from '../sim/disk/disk-types.js';
+import type { Cell } from '../sim/disk/disk-types.ts';
 
 /** An in-memory cell for planted bugs. The node treats it as durable, but a crash loses its value. */
 export class ForgetfulCell<T> implements Cell<T> {

@@ -1,5 +1,5 @@
 // A definition's `promises` knows only that definition's properties, so it says nothing about those that a derived one adds.
-import type { ProtocolDefinition } from './definition.js';
+import type { ProtocolDefinition } from './definition.ts';
 
 /** The symbol is registered because a protocol file may import a different copy of splitbrain. */
 const SCOPE = Symbol.for('splitbrain.scopeOfPromises');

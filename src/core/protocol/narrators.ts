@@ -1,10 +1,10 @@
-import type { Request } from '../models/client.js';
-import { isEqual } from '../sim/plain-data.js';
-import { interruptedAppends } from './narration/interrupted.js';
-import type { PicturedEvent } from './picture.js';
-import { describeCommand } from './picture-labels.js';
-import { countOf, type PollRule, Polls } from './polls.js';
-import type { Narrator, NarratorContext, StepCaption } from './step-caption.js';
+import type { Request } from '../models/client.ts';
+import { isEqual } from '../sim/plain-data.ts';
+import { interruptedAppends } from './narration/interrupted.ts';
+import type { PicturedEvent } from './picture.ts';
+import { describeCommand } from './picture-labels.ts';
+import { countOf, type PollRule, Polls } from './polls.ts';
+import type { Narrator, NarratorContext, StepCaption } from './step-caption.ts';
 
 /** Counts the responses that each candidate receives. In a long run, later elections are details. */
 export function electionNarrator(rule: PollRule, noun: string, { isShortExample }: NarratorContext): Narrator {

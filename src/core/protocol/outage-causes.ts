@@ -1,8 +1,8 @@
-import type { Sample } from '../metrics/metric.js';
-import type { AppointerMark } from '../metrics/timeline/timeline.js';
-import type { Microseconds, NodeId } from '../sim/message.js';
-import type { Status } from '../sim/world.js';
-import type { ProtocolDefinition } from './definition.js';
+import type { Sample } from '../metrics/metric.ts';
+import type { AppointerMark } from '../metrics/timeline/timeline.ts';
+import type { Microseconds, NodeId } from '../sim/message.ts';
+import type { Status } from '../sim/world.ts';
+import type { ProtocolDefinition } from './definition.ts';
 
 /** A cluster at a time at which it did not work. */
 export interface BlockedCluster {

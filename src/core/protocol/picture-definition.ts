@@ -1,5 +1,5 @@
-import type { Status } from '../sim/world.js';
-import type { Explainer, ExplainerContext } from './narration/reasons.js';
+import type { Status } from '../sim/world.ts';
+import type { Explainer, ExplainerContext } from './narration/reasons.ts';
 import type {
   ClusterPainter,
   LogPicture,
@@ -9,8 +9,8 @@ import type {
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
-} from './picture.js';
-import type { Narrator, NarratorContext } from './step-caption.js';
+} from './picture.ts';
+import type { Narrator, NarratorContext } from './step-caption.ts';
 
 /**
  * Describes how the player draws a protocol. Every field is optional, and the functions run only while a run is

@@ -1,6 +1,6 @@
-import type { Request } from '../models/client.js';
-import { GIVEN_SESSIONS } from '../models/given-commands.js';
-import type { EntryLabel, MessageLabel, PicturedMessage } from './picture.js';
+import type { Request } from '../models/client.ts';
+import { GIVEN_SESSIONS } from '../models/given-commands.ts';
+import type { EntryLabel, MessageLabel, PicturedMessage } from './picture.ts';
 
 /** Marks state that a node has written, but that a crash would lose. Log entries get a broken outline to match. */
 export const NOT_SYNCED = '⬚';

@@ -1,5 +1,5 @@
 // What the functions of a `PictureDefinition` receive and return.
-import type { Status } from '../sim/world.js';
+import type { Status } from '../sim/world.ts';
 
 /** The information that stays constant during a run. */
 export interface PictureContext {

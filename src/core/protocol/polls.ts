@@ -1,4 +1,4 @@
-import type { PicturedEvent, PicturedMessage, PictureText } from './picture.js';
+import type { PicturedEvent, PicturedMessage, PictureText } from './picture.ts';
 
 /** An exchange in which a node sends a request to several nodes and counts their responses. */
 export interface PollRule {

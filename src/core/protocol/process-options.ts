@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../options/fields.js';
-import type { Host } from '../sim/node.js';
+import type { Fields, ValuesOf } from '../options/fields.ts';
+import type { Host } from '../sim/node.ts';
 
 export const serviceTimeOption = {
   serviceTime: {

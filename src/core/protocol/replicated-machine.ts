@@ -1,7 +1,7 @@
-import type { Reply, Request, Result } from '../models/client.js';
-import type { Json } from '../models/model.js';
-import type { NodeId } from '../sim/message.js';
-import type { Host } from '../sim/node.js';
+import type { Reply, Request, Result } from '../models/client.ts';
+import type { Json } from '../models/model.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { Host } from '../sim/node.ts';
 import {
   applyCommand,
   earlierResult,
@@ -11,7 +11,7 @@ import {
   type ReplicatedState,
   readOnlyResult,
   toJson,
-} from './state-machine.js';
+} from './state-machine.ts';
 
 /**
  * A replica's state machine and the clients that are waiting for it. The protocol decides the order of commands. This

@@ -1,5 +1,5 @@
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
-import type { Host } from '../sim/node.js';
+import type { Message, Microseconds, NodeId } from '../sim/message.ts';
+import type { Host } from '../sim/node.ts';
 
 /** A message with a number assigned by the sender, which the response echoes. */
 export type Numbered<Sent extends Message> = Sent & { readonly number: number };

@@ -1,6 +1,6 @@
-import type { Request, Result } from '../models/client.js';
-import { GIVEN_SESSIONS } from '../models/given-commands.js';
-import type { Json, Model } from '../models/model.js';
+import type { Request, Result } from '../models/client.ts';
+import { GIVEN_SESSIONS } from '../models/given-commands.ts';
+import type { Json, Model } from '../models/model.ts';
 
 /** The result of a session's last command, which is returned again for retries (Ongaro's thesis, section 6.3). */
 interface SessionRecord {

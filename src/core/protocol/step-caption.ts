@@ -1,4 +1,4 @@
-import type { PictureContext, PicturedEvent, PictureTone } from './picture.js';
+import type { PictureContext, PicturedEvent, PictureTone } from './picture.ts';
 
 export interface NarratorContext extends PictureContext {
   /** The fixed role of each server. */

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../sim/message.js';
+import type { Microseconds } from '../sim/message.ts';
 
 /** Says how the default times of a built-in protocol grow with the network and the disks. */
 export interface Timing<Option extends string = string> {

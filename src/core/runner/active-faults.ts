@@ -1,8 +1,8 @@
 // Says which faults of a run were active in a period.
 
-import { faultNamed } from '../faults/traits.js';
-import { NEVER, type Period } from '../metrics/timeline/periods.js';
-import type { FaultEpisode } from './run-result.js';
+import { faultNamed } from '../faults/traits.ts';
+import { NEVER, type Period } from '../metrics/timeline/periods.ts';
+import type { FaultEpisode } from './run-result.ts';
 
 export function isHarmful({ verb, noEffect }: FaultEpisode): boolean {
   return !noEffect && !faultNamed(verb)?.endsOthers;

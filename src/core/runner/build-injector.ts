@@ -1,7 +1,7 @@
-import { Injector } from '../faults/injector.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { Observers } from './checks/observers.js';
-import { extraLoadOf } from './extra-load.js';
+import { Injector } from '../faults/injector.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { Observers } from './checks/observers.ts';
+import { extraLoadOf } from './extra-load.ts';
 
 export function injectorOf(scenario: Scenario, seed: number, { watchers, programs }: Observers): Injector {
   const { protocol, options, faults, nemesis, run, clients } = scenario;

@@ -1,25 +1,25 @@
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import { clientNames } from '../scenario/client-names.js';
-import { linkOptions } from '../scenario/link-options.js';
-import { timerPhasesOf } from '../scenario/periods/periods.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { contactedServers } from '../scenario/server-classes.js';
-import { regionsOf, serverPlans, servicePlans } from '../scenario/server-plans.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { NodeId } from '../sim/message.js';
-import type { LinkOptions } from '../sim/network/link.js';
-import type { NodePlan } from '../sim/node-plan.js';
-import { exponential } from '../sim/random/distributions.js';
-import { Simulation } from '../sim/simulation.js';
-import type { SimulationPlan } from '../sim/simulation-plan.js';
-import type { World } from '../sim/world.js';
-import { Choices } from '../workloads/choices.js';
-import { Client, type Contacts } from '../workloads/client.js';
-import { CommandClient } from '../workloads/command-client.js';
-import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
-import { OpenClient } from '../workloads/open-client.js';
-import { pluginOf } from './plugin.js';
-import { StepClient } from './steps/step-client.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.ts';
+import { clientNames } from '../scenario/client-names.ts';
+import { linkOptions } from '../scenario/link-options.ts';
+import { timerPhasesOf } from '../scenario/periods/periods.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { contactedServers } from '../scenario/server-classes.ts';
+import { regionsOf, serverPlans, servicePlans } from '../scenario/server-plans.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { LinkOptions } from '../sim/network/link.ts';
+import type { NodePlan } from '../sim/node-plan.ts';
+import { exponential } from '../sim/random/distributions.ts';
+import { Simulation } from '../sim/simulation.ts';
+import type { SimulationPlan } from '../sim/simulation-plan.ts';
+import type { World } from '../sim/world.ts';
+import { Choices } from '../workloads/choices.ts';
+import { Client, type Contacts } from '../workloads/client.ts';
+import { CommandClient } from '../workloads/command-client.ts';
+import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.ts';
+import { OpenClient } from '../workloads/open-client.ts';
+import { pluginOf } from './plugin.ts';
+import { StepClient } from './steps/step-client.ts';
 
 /** Builds the simulation of one run: its servers, clients and links. */
 export function simulationOf(

@@ -1,5 +1,5 @@
-import type { Symptom } from '../verdicts/fact-details.js';
-import type { DiagnosticCode, Severity } from '../verdicts/table.js';
+import type { Symptom } from '../verdicts/fact-details.ts';
+import type { DiagnosticCode, Severity } from '../verdicts/table.ts';
 
 /**
  * A message about something that a scenario did not check, or that weakens its result. Every report shows all

@@ -1,5 +1,5 @@
-import type { Verdict } from '../verdicts/verdicts.js';
-import type { Counts } from './run-result.js';
+import type { Verdict } from '../verdicts/verdicts.ts';
+import type { Counts } from './run-result.ts';
 
 /** The result of one expectation over all seeds. */
 export interface ExpectationResult {

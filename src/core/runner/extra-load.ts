@@ -1,10 +1,10 @@
-import type { ExtraLoad } from '../faults/episode.js';
-import type { WorldMark } from '../faults/world-marks.js';
-import type { Request } from '../models/client.js';
-import { EXTRA_LOAD_SESSIONS } from '../models/extra-load.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Message, NodeId } from '../sim/message.js';
-import type { WorkloadDefinition } from '../workloads/workload.js';
+import type { ExtraLoad } from '../faults/episode.ts';
+import type { WorldMark } from '../faults/world-marks.ts';
+import type { Request } from '../models/client.ts';
+import { EXTRA_LOAD_SESSIONS } from '../models/extra-load.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Message, NodeId } from '../sim/message.ts';
+import type { WorkloadDefinition } from '../workloads/workload.ts';
 
 /** Creates the requests of a `flood` fault. The requests are reads, so the history can omit them. */
 export function extraLoadOf(workload: WorkloadDefinition | null): ExtraLoad | null {

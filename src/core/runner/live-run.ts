@@ -1,23 +1,23 @@
-import { rethrowIfInternal } from '../base/assert.js';
-import type { Injector } from '../faults/injector.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { Contacts } from '../workloads/client.js';
-import { reportException } from './checks/failures.js';
-import { isKnown } from './checks/findings.js';
-import type { Observers } from './checks/observers.js';
-import { RunawayError, RunawayGuard } from './checks/runaway-guard.js';
-import type { ExtraTime } from './extra-time/extra-time.js';
-import type { ObservedRun } from './observed-run.js';
-import { build } from './phases/build.js';
-import { continueStartUp } from './phases/start-up.js';
-import type { PluginRun } from './plugin.js';
-import type { RunOptions } from './run-options.js';
-import type { SealedResult } from './sealed-result.js';
-import type { Script } from './steps/script.js';
-import { EVENTS_A_TURN, type Interruptible } from './turns.js';
-import { workSoFar } from './work.js';
+import { rethrowIfInternal } from '../base/assert.ts';
+import type { Injector } from '../faults/injector.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Contacts } from '../workloads/client.ts';
+import { reportException } from './checks/failures.ts';
+import { isKnown } from './checks/findings.ts';
+import type { Observers } from './checks/observers.ts';
+import { RunawayError, RunawayGuard } from './checks/runaway-guard.ts';
+import type { ExtraTime } from './extra-time/extra-time.ts';
+import type { ObservedRun } from './observed-run.ts';
+import { build } from './phases/build.ts';
+import { continueStartUp } from './phases/start-up.ts';
+import type { PluginRun } from './plugin.ts';
+import type { RunOptions } from './run-options.ts';
+import type { SealedResult } from './sealed-result.ts';
+import type { Script } from './steps/script.ts';
+import { EVENTS_A_TURN, type Interruptible } from './turns.ts';
+import { workSoFar } from './work.ts';
 
 /**
  * The state that the phases of one seed share; `run.ts` has their order. A phase calls the protocol's code only through

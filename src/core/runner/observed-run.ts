@@ -1,7 +1,7 @@
-import type { Injector } from '../faults/injector.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { Observers } from './checks/observers.js';
+import type { Injector } from '../faults/injector.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Observers } from './checks/observers.ts';
 
 /** A run and everything that observes it, for code that does not advance the run. */
 export interface ObservedRun {

@@ -4,22 +4,22 @@
 // The simulator imports nothing from `programs/`, but this is not all that it knows about programs. It also starts and
 // restarts them, has faults for them, and words their sockets, files, logs and tests. docs/internals/programs.md
 // describes that code.
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import type { WireDecoder } from '../plugin/wire-decoder.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import type { ServerPlan } from '../scenario/cluster-plan.js';
-import type { Probe } from '../scenario/periods/probe.js';
-import type { PluginLoader } from '../scenario/plugin-loader.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { NodePlan } from '../sim/node-plan.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { World } from '../sim/world.js';
-import type { ProgramChecks } from './checks/program-checks.js';
-import type { PropertyChecker } from './checks/property-checker.js';
-import type { RunawayGuard } from './checks/runaway-guard.js';
-import type { Goal } from './extra-time/goal.js';
-import type { ObservedRun } from './observed-run.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.ts';
+import type { WireDecoder } from '../plugin/wire-decoder.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import type { ServerPlan } from '../scenario/cluster-plan.ts';
+import type { Probe } from '../scenario/periods/probe.ts';
+import type { PluginLoader } from '../scenario/plugin-loader.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { NodePlan } from '../sim/node-plan.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { World } from '../sim/world.ts';
+import type { ProgramChecks } from './checks/program-checks.ts';
+import type { PropertyChecker } from './checks/property-checker.ts';
+import type { RunawayGuard } from './checks/runaway-guard.ts';
+import type { Goal } from './extra-time/goal.ts';
+import type { ObservedRun } from './observed-run.ts';
 
 /** Runs one kind of program as nodes. */
 export interface Plugin extends PluginLoader {

@@ -1,6 +1,6 @@
-import type { Scenario } from '../scenario/scenario.js';
-import type { NodeId } from '../sim/message.js';
-import type { World } from '../sim/world.js';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { World } from '../sim/world.ts';
 
 /** Returns the servers that hold replicated state, which excludes a view service or a coordinator. */
 export function replicasOf({ protocol, nodes }: Scenario, world: World): readonly NodeId[] {

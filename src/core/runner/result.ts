@@ -1,17 +1,17 @@
 // The result of a sweep. The layers above the runner also import the types of its parts from here.
-import type { Sample } from '../metrics/metric.js';
-import type { Statistics } from '../metrics/statistics/statistics.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { UncheckedProperty } from '../verdicts/unchecked.js';
-import type { Verdict } from '../verdicts/verdicts.js';
-import type { Diagnostic } from './diagnostic.js';
-import type { ExpectationResult } from './expectation-result.js';
-import type { RunResult } from './run-result.js';
-import type { Evidence } from './sweep/evidence.js';
-import type { Threshold } from './threshold/threshold.js';
+import type { Sample } from '../metrics/metric.ts';
+import type { Statistics } from '../metrics/statistics/statistics.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { UncheckedProperty } from '../verdicts/unchecked.ts';
+import type { Verdict } from '../verdicts/verdicts.ts';
+import type { Diagnostic } from './diagnostic.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+import type { RunResult } from './run-result.ts';
+import type { Evidence } from './sweep/evidence.ts';
+import type { Threshold } from './threshold/threshold.ts';
 
-export type { Verdict } from '../verdicts/verdicts.js';
-export type { PercentileInterval } from './expectation-result.js';
+export type { Verdict } from '../verdicts/verdicts.ts';
+export type { PercentileInterval } from './expectation-result.ts';
 export type {
   ClientOutage,
   FaultEpisode,
@@ -20,7 +20,7 @@ export type {
   RunResult,
   RunViolation,
   TraceRow,
-} from './run-result.js';
+} from './run-result.ts';
 export type { Diagnostic, ExpectationResult, Sample, Statistics };
 
 /** The result of all seeds of one scenario. */

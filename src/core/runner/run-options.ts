@@ -1,7 +1,7 @@
-import type { Listener } from '../sim/listening/listener.js';
-import type { SimulationPlan } from '../sim/simulation-plan.js';
-import type { World } from '../sim/world.js';
-import type { TraceWindow } from './recording/trace-recorder.js';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { SimulationPlan } from '../sim/simulation-plan.ts';
+import type { World } from '../sim/world.ts';
+import type { TraceWindow } from './recording/trace-recorder.ts';
 
 export interface RunOptions {
   /** Requires messages and writes to be JSON data, and freezes them. */

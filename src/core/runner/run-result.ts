@@ -1,17 +1,17 @@
-import type { ViolationTopics } from '../checkers/property.js';
-import type { PartLatencies } from '../metrics/availability/latency-parts.js';
-import type { LatencyRange } from '../metrics/availability/operation-latency.js';
-import type { RequestCount } from '../metrics/availability/requests.js';
-import type { Caveat } from '../metrics/caveats/caveat.js';
-import type { Sample } from '../metrics/metric.js';
-import type { MayStop } from '../scenario/scenario.js';
-import type { PendingTimer } from '../sim/time/timers.js';
-import type { Status } from '../sim/world.js';
-import type { FactSubject, Symptom } from '../verdicts/fact-details.js';
-import type { RemarkKind } from '../verdicts/kinds.js';
-import type { FactKind } from '../verdicts/table.js';
-import type { Verdict } from '../verdicts/verdicts.js';
-import type { HistoryEvent } from '../workloads/history.js';
+import type { ViolationTopics } from '../checkers/property.ts';
+import type { PartLatencies } from '../metrics/availability/latency-parts.ts';
+import type { LatencyRange } from '../metrics/availability/operation-latency.ts';
+import type { RequestCount } from '../metrics/availability/requests.ts';
+import type { Caveat } from '../metrics/caveats/caveat.ts';
+import type { Sample } from '../metrics/metric.ts';
+import type { MayStop } from '../scenario/scenario.ts';
+import type { PendingTimer } from '../sim/time/timers.ts';
+import type { Status } from '../sim/world.ts';
+import type { FactSubject, Symptom } from '../verdicts/fact-details.ts';
+import type { RemarkKind } from '../verdicts/kinds.ts';
+import type { FactKind } from '../verdicts/table.ts';
+import type { Verdict } from '../verdicts/verdicts.ts';
+import type { HistoryEvent } from '../workloads/history.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 

@@ -5,20 +5,20 @@
 // The constructor of `LiveRun` builds, and `resultOfRun` judges. CONTRIBUTING.md says how to add a phase.
 // A generator yields only so that its caller can cancel it. Read `yield* f()` as an ordinary call.
 
-import type { Scenario } from '../scenario/scenario.js';
-import type { ExtraTimeWatch } from './extra-time/extra-time.js';
-import { LiveRun } from './live-run.js';
-import { runFaultsAndSettle } from './phases/faults-and-settle.js';
-import { finish } from './phases/finish.js';
-import { giveExtraTime, mayNeedExtraTime } from './phases/give-extra-time.js';
-import { resultOfRun } from './phases/result-of-run.js';
-import { sealFigures } from './phases/seal.js';
-import { start } from './phases/start.js';
-import { recordOf } from './recording/run-record.js';
-import { Control } from './reruns/control.js';
-import type { RunOptions } from './run-options.js';
-import type { RunRecord, RunResult } from './run-result.js';
-import { type Interruptible, withoutPause } from './turns.js';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { ExtraTimeWatch } from './extra-time/extra-time.ts';
+import { LiveRun } from './live-run.ts';
+import { runFaultsAndSettle } from './phases/faults-and-settle.ts';
+import { finish } from './phases/finish.ts';
+import { giveExtraTime, mayNeedExtraTime } from './phases/give-extra-time.ts';
+import { resultOfRun } from './phases/result-of-run.ts';
+import { sealFigures } from './phases/seal.ts';
+import { start } from './phases/start.ts';
+import { recordOf } from './recording/run-record.ts';
+import { Control } from './reruns/control.ts';
+import type { RunOptions } from './run-options.ts';
+import type { RunRecord, RunResult } from './run-result.ts';
+import { type Interruptible, withoutPause } from './turns.ts';
 
 /** Builds, executes and judges one seed. An exception in the protocol fails the seed, and is not rethrown. */
 export function* runSeedInterruptibly(

@@ -1,7 +1,7 @@
-import { latencyPartsOf } from '../metrics/availability/latency-parts.js';
-import type { Metric } from '../metrics/metric.js';
-import { metricsOf } from '../metrics/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
+import { latencyPartsOf } from '../metrics/availability/latency-parts.ts';
+import type { Metric } from '../metrics/metric.ts';
+import { metricsOf } from '../metrics/registry.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 
 /** The metrics of a scenario's protocol, and the parts of the latency that its workload and regions give. */
 export function metricsOfScenario({

@@ -1,4 +1,4 @@
-import type { RunResult } from './run-result.js';
+import type { RunResult } from './run-result.ts';
 
 type Judged = 'verdict' | 'violations' | 'inconclusive' | 'eventually' | 'marks' | 'invoked' | 'succeeded';
 

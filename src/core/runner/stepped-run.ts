@@ -1,13 +1,13 @@
-import type { Microseconds } from '../sim/message.js';
-import type { PropertyChecker } from './checks/property-checker.js';
-import { LiveRun } from './live-run.js';
-import { finish } from './phases/finish.js';
-import { resultOfRun, resultSoFar } from './phases/result-of-run.js';
-import { start } from './phases/start.js';
-import { recordOf } from './recording/run-record.js';
-import { runAfterEnd, runToEnd } from './run.js';
-import type { RunRecord, RunResult } from './run-result.js';
-import { EVENTS_A_TURN, type Interruptible } from './turns.js';
+import type { Microseconds } from '../sim/message.ts';
+import type { PropertyChecker } from './checks/property-checker.ts';
+import { LiveRun } from './live-run.ts';
+import { finish } from './phases/finish.ts';
+import { resultOfRun, resultSoFar } from './phases/result-of-run.ts';
+import { start } from './phases/start.ts';
+import { recordOf } from './recording/run-record.ts';
+import { runAfterEnd, runToEnd } from './run.ts';
+import type { RunRecord, RunResult } from './run-result.ts';
+import { EVENTS_A_TURN, type Interruptible } from './turns.ts';
 
 /**
  * A run for callers that look at it between events, such as the player and `explore`. Instead of `runToEnd`, they call

@@ -1,10 +1,10 @@
 // Searches count simulated work instead of time, so that they give the same result on every machine. The unit is one
 // event of a node class, which takes about two microseconds.
 
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { RunResult } from './run-result.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { RunResult } from './run-result.ts';
 
 /** A promise job or a tick of an async program, with the program's own code that it runs. */
 const JOB_WORK = 4;

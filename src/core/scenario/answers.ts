@@ -1,4 +1,4 @@
-import { describe } from '../protocol/check-rules.js';
+import { describe } from '../protocol/check-rules.ts';
 
 /**
  * The error raised when a function in a protocol definition throws or returns an invalid value. The error message names

@@ -1,4 +1,4 @@
-import type { Scenario } from './scenario.js';
+import type { Scenario } from './scenario.ts';
 
 /** The names of the nodes that are only clients. */
 export function clientNames({ clients }: Scenario): readonly string[] {

@@ -1,10 +1,10 @@
-import type { Microseconds } from '../sim/message.js';
-import type { ClientsPlan } from '../workloads/workload.js';
-import { type Cluster, Distances } from './distances.js';
-import { defaultOf } from './fields/leaf.js';
-import { CLIENT_FIELDS } from './fields/table.js';
-import type { Scenario } from './scenario.js';
-import { type Tree, valueAt } from './text/tree.js';
+import type { Microseconds } from '../sim/message.ts';
+import type { ClientsPlan } from '../workloads/workload.ts';
+import { type Cluster, Distances } from './distances.ts';
+import { defaultOf } from './fields/leaf.ts';
+import { CLIENT_FIELDS } from './fields/table.ts';
+import type { Scenario } from './scenario.ts';
+import { type Tree, valueAt } from './text/tree.ts';
 
 /** A request needs one round trip to its server and up to two between servers. The fourth allows for variation. */
 const ROUND_TRIPS = 4;

@@ -1,17 +1,17 @@
-import { nearest } from '../base/text/nearest.js';
-import { findLiveness, livenessOf, livenessProperties } from '../checkers/liveness/registry.js';
-import { metricsIn } from '../metrics/metric.js';
-import { clashingOptionsOf, isBuiltInBug } from '../protocol/built-in.js';
-import { describe, isCount, isRecord, type Rule, rules } from '../protocol/check-rules.js';
-import { unknownFieldsOf } from '../protocol/check-source.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import type { Capacity } from '../sim/node-plan.js';
-import { answerOf, DefinitionError, namesFrom } from './answers.js';
-import { findWorkload, type Registry } from './registry.js';
-import type { Scenario } from './scenario.js';
-import type { Reading } from './sections/topology.js';
-import { didYouMean } from './text/problem.js';
-import { type Tree, textOf, valueAt } from './text/tree.js';
+import { nearest } from '../base/text/nearest.ts';
+import { findLiveness, livenessOf, livenessProperties } from '../checkers/liveness/registry.ts';
+import { metricsIn } from '../metrics/metric.ts';
+import { clashingOptionsOf, isBuiltInBug } from '../protocol/built-in.ts';
+import { describe, isCount, isRecord, type Rule, rules } from '../protocol/check-rules.ts';
+import { unknownFieldsOf } from '../protocol/check-source.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import type { Capacity } from '../sim/node-plan.ts';
+import { answerOf, DefinitionError, namesFrom } from './answers.ts';
+import { findWorkload, type Registry } from './registry.ts';
+import type { Scenario } from './scenario.ts';
+import type { Reading } from './sections/topology.ts';
+import { didYouMean } from './text/problem.ts';
+import { type Tree, textOf, valueAt } from './text/tree.ts';
 
 /** A problem in a protocol definition. A problem that does not affect the current scenario is only a warning. */
 export interface DefinitionProblem {

@@ -1,10 +1,10 @@
 // Computes the mean round trips that a scenario's servers and clients wait for. Faults do not count.
-import { majorityOf } from '../protocol/quorum.js';
-import type { Microseconds } from '../sim/message.js';
-import { answerOf } from './answers.js';
-import { linkOptions } from './link-options.js';
-import type { Scenario } from './scenario.js';
-import { drawnFrom, rolesPlayed } from './sections/topology.js';
+import { majorityOf } from '../protocol/quorum.ts';
+import type { Microseconds } from '../sim/message.ts';
+import { answerOf } from './answers.ts';
+import { linkOptions } from './link-options.ts';
+import type { Scenario } from './scenario.ts';
+import { drawnFrom, rolesPlayed } from './sections/topology.ts';
 
 export type Cluster = Pick<Scenario, 'protocol' | 'options' | 'nodes' | 'network'>;
 

@@ -1,22 +1,22 @@
-import { assemble, type Identity } from './assemble.js';
-import { type Healthy, withDrills } from './drills/variants.js';
-import { type Find, readFind } from './find.js';
-import { refuseFaultsCutShort } from './fitting-faults.js';
-import { settingsAsText } from './layers/flags.js';
-import { type Layers, type LayersInput, mergeLayers, variantsOf } from './layers/layers.js';
-import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLevelFields } from './layers/lint.js';
-import { type Setting, withSettings } from './layers/merge.js';
-import { type Overridden, replacedChecks } from './layers/replaced-checks.js';
-import type { Variant } from './layers/variants.js';
-import { refuseObservers } from './observers.js';
-import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.js';
-import type { Scenario } from './scenario.js';
-import type { Reading } from './sections/topology.js';
-import { Problems } from './text/problem.js';
-import { type MapTree, valueAt } from './text/tree.js';
-import { timeScaleOf } from './time-scale.js';
-import type { Expanded } from './warnings/ignored-settings.js';
-import { withNotes } from './warnings/notes.js';
+import { assemble, type Identity } from './assemble.ts';
+import { type Healthy, withDrills } from './drills/variants.ts';
+import { type Find, readFind } from './find.ts';
+import { refuseFaultsCutShort } from './fitting-faults.ts';
+import { settingsAsText } from './layers/flags.ts';
+import { type Layers, type LayersInput, mergeLayers, variantsOf } from './layers/layers.ts';
+import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLevelFields } from './layers/lint.ts';
+import { type Setting, withSettings } from './layers/merge.ts';
+import { type Overridden, replacedChecks } from './layers/replaced-checks.ts';
+import type { Variant } from './layers/variants.ts';
+import { refuseObservers } from './observers.ts';
+import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.ts';
+import type { Scenario } from './scenario.ts';
+import type { Reading } from './sections/topology.ts';
+import { Problems } from './text/problem.ts';
+import { type MapTree, valueAt } from './text/tree.ts';
+import { timeScaleOf } from './time-scale.ts';
+import type { Expanded } from './warnings/ignored-settings.ts';
+import { withNotes } from './warnings/notes.ts';
 
 export interface ExpandInput extends LayersInput {
   /** True for the scenario of a stored run, which must open even if one of its settings had no effect. */

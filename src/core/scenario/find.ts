@@ -1,11 +1,11 @@
-import type { Distribution } from '../sim/random/distribution.js';
-import { parseSearchRange, type SearchRange, settingText } from './fields/search-range.js';
-import { FIND_FIELDS } from './fields/table.js';
-import { fieldsSetBy, type Setting } from './layers/merge.js';
-import { pathInFull } from './text/normalise.js';
-import type { Problems } from './text/problem.js';
-import { asMap, checkKeys } from './text/section.js';
-import { entryOf, isNone, type MapTree, textOf, valueAt } from './text/tree.js';
+import type { Distribution } from '../sim/random/distribution.ts';
+import { parseSearchRange, type SearchRange, settingText } from './fields/search-range.ts';
+import { FIND_FIELDS } from './fields/table.ts';
+import { fieldsSetBy, type Setting } from './layers/merge.ts';
+import { pathInFull } from './text/normalise.ts';
+import type { Problems } from './text/problem.ts';
+import { asMap, checkKeys } from './text/section.ts';
+import { entryOf, isNone, type MapTree, textOf, valueAt } from './text/tree.ts';
 
 /** A request for the smallest or largest value of a setting with which a scenario passes. */
 export interface Find {

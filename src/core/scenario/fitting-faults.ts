@@ -1,11 +1,11 @@
-import { asSeconds } from '../base/text/written-durations.js';
-import type { FaultEntry, NemesisEntry } from '../faults/fault.js';
-import { faultOf } from '../faults/traits.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Scenario } from './scenario.js';
-import { latest } from './sections/faults/schedule.js';
-import type { Problems } from './text/problem.js';
-import { isNone, type MapTree, type Span, treeAt, valueAt } from './text/tree.js';
+import { asSeconds } from '../base/text/written-durations.ts';
+import type { FaultEntry, NemesisEntry } from '../faults/fault.ts';
+import { faultOf } from '../faults/traits.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Scenario } from './scenario.ts';
+import { latest } from './sections/faults/schedule.ts';
+import type { Problems } from './text/problem.ts';
+import { isNone, type MapTree, type Span, treeAt, valueAt } from './text/tree.ts';
 
 type Entry = FaultEntry | NemesisEntry;
 

@@ -1,6 +1,6 @@
 /** Parses scenario files into validated scenarios or a list of problems. */
 
-export { customProtocolPath, type Loaded, type LoadInput, loadScenarios } from './load.js';
-export type { Registry } from './registry.js';
-export { type Document, documentOf } from './text/document.js';
-export { formatProblem } from './text/frame.js';
+export { customProtocolPath, type Loaded, type LoadInput, loadScenarios } from './load.ts';
+export type { Registry } from './registry.ts';
+export { type Document, documentOf } from './text/document.ts';
+export { formatProblem } from './text/frame.ts';

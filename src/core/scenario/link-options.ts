@@ -1,5 +1,5 @@
-import type { LinkOptions } from '../sim/network/link.js';
-import type { LinkRule, Scenario } from './scenario.js';
+import type { LinkOptions } from '../sim/network/link.ts';
+import type { LinkRule, Scenario } from './scenario.ts';
 
 /**
  * Returns a function that computes the options of a link from the network defaults, the latency between its regions,

@@ -1,15 +1,15 @@
 // Decides which liveness properties apply to a system. `run` and every hunt start from this list, and add their deadlines.
-import { allDecided, decidesOneValue } from '../checkers/liveness/all-decided.js';
-import { oneLeader } from '../checkers/liveness/one-leader.js';
-import { progress } from '../checkers/liveness/progress.js';
-import type { LivenessProperty } from '../checkers/liveness/property.js';
-import { findLiveness, livenessProperties, reportedLivenessOf } from '../checkers/liveness/registry.js';
-import { someDecided } from '../checkers/liveness/some-decided.js';
-import { capabilitiesOf } from '../plugin/capabilities-of.js';
-import { hasBuiltInNodes } from '../protocol/built-in.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import { namesFrom } from './answers.js';
-import type { Topology } from './sections/topology.js';
+import { allDecided, decidesOneValue } from '../checkers/liveness/all-decided.ts';
+import { oneLeader } from '../checkers/liveness/one-leader.ts';
+import { progress } from '../checkers/liveness/progress.ts';
+import type { LivenessProperty } from '../checkers/liveness/property.ts';
+import { findLiveness, livenessProperties, reportedLivenessOf } from '../checkers/liveness/registry.ts';
+import { someDecided } from '../checkers/liveness/some-decided.ts';
+import { capabilitiesOf } from '../plugin/capabilities-of.ts';
+import { hasBuiltInNodes } from '../protocol/built-in.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import { namesFrom } from './answers.ts';
+import type { Topology } from './sections/topology.ts';
 
 /** The names of a system's liveness properties, by the reason why they apply. No name is in two lists. */
 export interface LivenessChecks {

@@ -1,18 +1,18 @@
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import { withAddedPromises } from '../protocol/inherited-promises.js';
-import { expectationsFor } from './assemble.js';
-import { allVariantsOf, type ExpandInput, expand } from './expand.js';
-import { FixChecker } from './fixes/check.js';
-import { namesChosenIn } from './fixes/same-meaning.js';
-import type { Override } from './layers/flags.js';
-import { collectLayers, mergeLayers, unvariedTree } from './layers/layers.js';
-import { withSelectedPlugin } from './plugin-loader.js';
-import { isProtocolFile, mayNameProtocolFile, type Registry } from './registry.js';
-import type { Scenario } from './scenario.js';
-import type { Reading } from './sections/topology.js';
-import { MOST_ERRORS, type Problem, Problems, type Reported } from './text/problem.js';
-import { type ScenarioText, textsOf, withTexts } from './text/scenario-text.js';
-import { type MapTree, type Tree, textOf, valueAt, without } from './text/tree.js';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import { withAddedPromises } from '../protocol/inherited-promises.ts';
+import { expectationsFor } from './assemble.ts';
+import { allVariantsOf, type ExpandInput, expand } from './expand.ts';
+import { FixChecker } from './fixes/check.ts';
+import { namesChosenIn } from './fixes/same-meaning.ts';
+import type { Override } from './layers/flags.ts';
+import { collectLayers, mergeLayers, unvariedTree } from './layers/layers.ts';
+import { withSelectedPlugin } from './plugin-loader.ts';
+import { isProtocolFile, mayNameProtocolFile, type Registry } from './registry.ts';
+import type { Scenario } from './scenario.ts';
+import type { Reading } from './sections/topology.ts';
+import { MOST_ERRORS, type Problem, Problems, type Reported } from './text/problem.ts';
+import { type ScenarioText, textsOf, withTexts } from './text/scenario-text.ts';
+import { type MapTree, type Tree, textOf, valueAt, without } from './text/tree.ts';
 
 export type { Override };
 

@@ -1,6 +1,6 @@
-import type { FaultEntry } from '../faults/fault.js';
-import type { LinkOptions } from '../sim/network/link.js';
-import type { Scenario } from './scenario.js';
+import type { FaultEntry } from '../faults/fault.ts';
+import type { LinkOptions } from '../sim/network/link.ts';
+import type { Scenario } from './scenario.ts';
 
 type Losses = { readonly [Name in 'loss' | 'corrupt']?: LinkOptions[Name] | null | undefined };
 

@@ -1,6 +1,6 @@
-import type { FaultEntry, Target } from '../faults/fault.js';
-import { disrupts, faultOf } from '../faults/traits.js';
-import { rolesPlayed, type Topology } from './sections/topology.js';
+import type { FaultEntry, Target } from '../faults/fault.ts';
+import { disrupts, faultOf } from '../faults/traits.ts';
+import { rolesPlayed, type Topology } from './sections/topology.ts';
 
 /**
  * Returns true if faults permanently disable every node that has the given fixed role, such as a coordinator that has

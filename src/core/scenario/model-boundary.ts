@@ -1,11 +1,11 @@
-import type { FaultDefinition } from '../faults/definition.js';
-import { keepsDown, SILENCING_VERBS, verbOfSection } from '../faults/traits.js';
-import { namesFrom } from './answers.js';
-import type { Scenario } from './scenario.js';
-import { unknownLie, type VerbPart } from './sections/faults/fault-entry.js';
-import type { Reading, Topology } from './sections/topology.js';
-import { asMap } from './text/section.js';
-import { type Tree, valueAt } from './text/tree.js';
+import type { FaultDefinition } from '../faults/definition.ts';
+import { keepsDown, SILENCING_VERBS, verbOfSection } from '../faults/traits.ts';
+import { namesFrom } from './answers.ts';
+import type { Scenario } from './scenario.ts';
+import { unknownLie, type VerbPart } from './sections/faults/fault-entry.ts';
+import type { Reading, Topology } from './sections/topology.ts';
+import { asMap } from './text/section.ts';
+import { type Tree, valueAt } from './text/tree.ts';
 
 /** A node that never restarts needs no storage. Its peers cannot tell it from a node that is paused or cut off. */
 function stopsForGood({ definition: { verb, altersDisks }, modifiers, isPermanent }: VerbPart): boolean {

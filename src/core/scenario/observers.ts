@@ -1,7 +1,7 @@
 // A preset models only voting members, so a node that stands for an observer would change the majority.
-import type { Scenario } from './scenario.js';
-import type { Problems } from './text/problem.js';
-import { type MapTree, valueAt } from './text/tree.js';
+import type { Scenario } from './scenario.ts';
+import type { Problems } from './text/problem.ts';
+import { type MapTree, valueAt } from './text/tree.ts';
 
 /** Refuses a scenario that counts the observers of its configuration in `nodes`. */
 export function refuseObservers({ preset, presetInput, nodes }: Scenario, root: MapTree, problems: Problems): void {

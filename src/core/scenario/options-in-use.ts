@@ -1,4 +1,4 @@
-import type { Scenario } from './scenario.js';
+import type { Scenario } from './scenario.ts';
 
 type Options = Scenario['options'];
 

@@ -1,13 +1,13 @@
 // Chooses the lengths of the phases that a scenario does not set. A seed's run depends on these lengths, so each keeps
 // its usual value unless the scenario does not fit into it.
-import { usualWithinUs } from '../checkers/liveness/property.js';
-import { isContested } from '../metrics/leadership/split-brain.js';
-import type { Microseconds } from '../sim/message.js';
-import { defaultOf } from './fields/leaf.js';
-import { RUN_FIELDS } from './fields/table.js';
-import { leastTimeoutUs, longestTimeoutUs, recoveryAllowanceUs, recoveryTimeoutsOf } from './recovery-allowance.js';
-import type { PlannedFault } from './sections/faults/schedule.js';
-import type { ProtocolChoice } from './sections/topology.js';
+import { usualWithinUs } from '../checkers/liveness/property.ts';
+import { isContested } from '../metrics/leadership/split-brain.ts';
+import type { Microseconds } from '../sim/message.ts';
+import { defaultOf } from './fields/leaf.ts';
+import { RUN_FIELDS } from './fields/table.ts';
+import { leastTimeoutUs, longestTimeoutUs, recoveryAllowanceUs, recoveryTimeoutsOf } from './recovery-allowance.ts';
+import type { PlannedFault } from './sections/faults/schedule.ts';
+import type { ProtocolChoice } from './sections/topology.ts';
 
 export interface Phases {
   readonly forUs: Microseconds;

@@ -1,14 +1,14 @@
 // What the loader asks of the plugin of real programs. `core/runner/plugin.ts` adds what a run needs.
 
-import type { Capabilities } from '../plugin/capabilities.js';
-import { capabilitiesOf, hasPlugin, withPlugin } from '../plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
-import type { ServerPlan } from './cluster-plan.js';
-import type { Programs, Registry } from './registry.js';
-import type { Scenario } from './scenario.js';
-import type { ProtocolChoice, Reading, Topology } from './sections/topology.js';
-import type { Problems } from './text/problem.js';
-import type { MapTree, Tree } from './text/tree.js';
+import type { Capabilities } from '../plugin/capabilities.ts';
+import { capabilitiesOf, hasPlugin, withPlugin } from '../plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
+import type { ServerPlan } from './cluster-plan.ts';
+import type { Programs, Registry } from './registry.ts';
+import type { Scenario } from './scenario.ts';
+import type { ProtocolChoice, Reading, Topology } from './sections/topology.ts';
+import type { Problems } from './text/problem.ts';
+import type { MapTree, Tree } from './text/tree.ts';
 
 /** Reads the scenarios of one kind of program. If a plugin lacks a method that reads a field, the loader refuses that field. */
 export interface PluginLoader extends Capabilities {

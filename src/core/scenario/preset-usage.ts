@@ -1,10 +1,10 @@
 // Describes a scenario in the terms in which a preset declares its caveats.
-import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../faults/fault.js';
-import { faultOf } from '../faults/traits.js';
-import type { PresetUsage, UsedFault } from '../protocol/presets/caveats.js';
-import { majorityOf } from '../protocol/quorum.js';
-import type { Scenario } from './scenario.js';
-import { optionsFor } from './server-plans.js';
+import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../faults/fault.ts';
+import { faultOf } from '../faults/traits.ts';
+import type { PresetUsage, UsedFault } from '../protocol/presets/caveats.ts';
+import { majorityOf } from '../protocol/quorum.ts';
+import type { Scenario } from './scenario.ts';
+import { optionsFor } from './server-plans.ts';
 
 const MEDIAN = 0.5;
 

@@ -1,5 +1,5 @@
-import { decidesOnce } from '../metrics/protocol/ballots.js';
-import type { ProtocolDefinition } from '../protocol/definition.js';
+import { decidesOnce } from '../metrics/protocol/ballots.ts';
+import type { ProtocolDefinition } from '../protocol/definition.ts';
 
 /** Something that a user wants to do, and the line of YAML that does it. */
 export type Recipe = readonly [goal: string, line: string];

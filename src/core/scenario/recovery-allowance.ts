@@ -1,10 +1,10 @@
-import type { ClusterScale } from '../protocol/definition.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import { withinBounds } from '../sim/random/distributions.js';
-import { optionsInUse } from './options-in-use.js';
-import type { Scenario } from './scenario.js';
-import type { ProtocolChoice } from './sections/topology.js';
+import type { ClusterScale } from '../protocol/definition.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import { withinBounds } from '../sim/random/distributions.ts';
+import { optionsInUse } from './options-in-use.ts';
+import type { Scenario } from './scenario.ts';
+import type { ProtocolChoice } from './sections/topology.ts';
 
 /**
  * The default recovery time allows for three timeouts: one to detect the failure, one for a failed attempt such as a

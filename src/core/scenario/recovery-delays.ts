@@ -1,9 +1,9 @@
-import { asSeconds } from '../base/text/written-durations.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import type { Scenario } from './scenario.js';
-import { demandedOf } from './sections/eventually.js';
-import type { Reading } from './sections/topology.js';
-import type { Tree } from './text/tree.js';
+import { asSeconds } from '../base/text/written-durations.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import type { Scenario } from './scenario.ts';
+import { demandedOf } from './sections/eventually.ts';
+import type { Reading } from './sections/topology.ts';
+import type { Tree } from './text/tree.ts';
 
 /**
  * Warns about timeouts that are at least as long as the liveness bound. Even a correct protocol would fail with such

@@ -1,10 +1,10 @@
-import type { FaultDefinition } from '../faults/definition.js';
-import type { Metric } from '../metrics/metric.js';
-import type { Capabilities } from '../plugin/capabilities.js';
-import type { GoBuild, ProtocolDefinition } from '../protocol/definition.js';
-import type { OutageCauses } from '../protocol/outage-causes.js';
-import type { Preset } from '../protocol/presets/preset.js';
-import type { WorkloadDefinition } from '../workloads/workload.js';
+import type { FaultDefinition } from '../faults/definition.ts';
+import type { Metric } from '../metrics/metric.ts';
+import type { Capabilities } from '../plugin/capabilities.ts';
+import type { GoBuild, ProtocolDefinition } from '../protocol/definition.ts';
+import type { OutageCauses } from '../protocol/outage-causes.ts';
+import type { Preset } from '../protocol/presets/preset.ts';
+import type { WorkloadDefinition } from '../workloads/workload.ts';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {

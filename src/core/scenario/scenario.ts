@@ -1,20 +1,20 @@
-import type { PropertyDefinition } from '../checkers/property.js';
-import type { FaultEntry, NemesisPlan } from '../faults/fault.js';
-import type { Operation } from '../models/model.js';
-import type { BugDefinition, ProtocolDefinition } from '../protocol/definition.js';
-import type { GivenState, ServerState } from '../protocol/examples.js';
-import type { OutageCauses } from '../protocol/outage-causes.js';
-import type { PresetInput } from '../protocol/presets/caveats.js';
-import type { MembershipChange } from '../sim/membership.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import type { ClientsPlan } from '../workloads/workload.js';
-import type { Regions, ServerPlan, SystemInUse } from './cluster-plan.js';
-import type { Find } from './find.js';
-import type { Answer } from './sections/examples/answer.js';
-import type { Problem } from './text/problem.js';
+import type { PropertyDefinition } from '../checkers/property.ts';
+import type { FaultEntry, NemesisPlan } from '../faults/fault.ts';
+import type { Operation } from '../models/model.ts';
+import type { BugDefinition, ProtocolDefinition } from '../protocol/definition.ts';
+import type { GivenState, ServerState } from '../protocol/examples.ts';
+import type { OutageCauses } from '../protocol/outage-causes.ts';
+import type { PresetInput } from '../protocol/presets/caveats.ts';
+import type { MembershipChange } from '../sim/membership.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import type { ClientsPlan } from '../workloads/workload.ts';
+import type { Regions, ServerPlan, SystemInUse } from './cluster-plan.ts';
+import type { Find } from './find.ts';
+import type { Answer } from './sections/examples/answer.ts';
+import type { Problem } from './text/problem.ts';
 
-export type { NemesisEntry, NemesisPlan } from '../faults/fault.js';
+export type { NemesisEntry, NemesisPlan } from '../faults/fault.ts';
 
 /** One validated variant of a scenario file, with all defaults applied. A scenario and a seed determine a run. */
 export interface Scenario {

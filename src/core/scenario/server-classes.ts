@@ -1,7 +1,7 @@
-import { isBuiltInBug, isBuiltInClass } from '../protocol/built-in.js';
-import type { BugDefinition, NodeClass, ProtocolDefinition } from '../protocol/definition.js';
-import type { NodeId } from '../sim/message.js';
-import type { Scenario } from './scenario.js';
+import { isBuiltInBug, isBuiltInClass } from '../protocol/built-in.ts';
+import type { BugDefinition, NodeClass, ProtocolDefinition } from '../protocol/definition.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { Scenario } from './scenario.ts';
 
 /** Returns the class that runs on the servers with a fixed role, which is the planted bug's if it has one. */
 export function classOf({ protocol, bug }: Scenario, role: string | null): NodeClass | undefined {

@@ -1,14 +1,14 @@
 // Describes a scenario's servers and services to the engine.
 
-import { hasUserClasses } from '../protocol/built-in.js';
-import type { Lie } from '../sim/lie.js';
-import { IDLE } from '../sim/membership.js';
-import type { Capacity, NodePlan } from '../sim/node-plan.js';
-import type { ServerPlan } from './cluster-plan.js';
-import type { Scenario } from './scenario.js';
-import { rolesPlayed } from './sections/topology.js';
-import { classOf } from './server-classes.js';
-import { startRoleOf } from './start-role.js';
+import { hasUserClasses } from '../protocol/built-in.ts';
+import type { Lie } from '../sim/lie.ts';
+import { IDLE } from '../sim/membership.ts';
+import type { Capacity, NodePlan } from '../sim/node-plan.ts';
+import type { ServerPlan } from './cluster-plan.ts';
+import type { Scenario } from './scenario.ts';
+import { rolesPlayed } from './sections/topology.ts';
+import { classOf } from './server-classes.ts';
+import { startRoleOf } from './start-role.ts';
 
 const knownOptions = new WeakMap<Scenario, Readonly<Record<string, unknown>>>();
 

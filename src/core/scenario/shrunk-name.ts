@@ -1,5 +1,5 @@
-import type { Scenario } from './scenario.js';
-import { countSeeds } from './sections/seeds.js';
+import type { Scenario } from './scenario.ts';
+import { countSeeds } from './sections/seeds.ts';
 
 /** Ends the name of every scenario that `shrink`, `hunt` or `--keep` has reduced. */
 const SHRUNK_SUFFIX = '-shrunk';

@@ -1,10 +1,10 @@
-import { millions, withCommas } from '../base/text/quantities.js';
-import { answerOf } from './answers.js';
-import { offering } from './fixes/fix.js';
-import type { NemesisEntry, Scenario } from './scenario.js';
-import { atStart } from './sections/protocol.js';
-import type { Reading } from './sections/topology.js';
-import { entryOf, type MapTree, type Span, valueAt } from './text/tree.js';
+import { millions, withCommas } from '../base/text/quantities.ts';
+import { answerOf } from './answers.ts';
+import { offering } from './fixes/fix.ts';
+import type { NemesisEntry, Scenario } from './scenario.ts';
+import { atStart } from './sections/protocol.ts';
+import type { Reading } from './sections/topology.ts';
+import { entryOf, type MapTree, type Span, valueAt } from './text/tree.ts';
 
 /**
  * The maximum total number of messages, timeouts, syncs and faults in one run. A run takes about an hour to reach this

@@ -1,4 +1,4 @@
-import type { Scenario } from './scenario.js';
+import type { Scenario } from './scenario.ts';
 
 /** Returns the role in which a node without a fixed role starts. A node leads only after it has said so. */
 export function startRoleOf({ protocol: { heldRoles, leaderRole }, nodes, run }: Scenario): string {

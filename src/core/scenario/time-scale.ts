@@ -1,17 +1,17 @@
 // The default times of a built-in protocol suit one data centre. On a slower network or disk, those that the scenario
 // does not write are multiplied by one factor.
 
-import { asDuration, asRange } from '../base/text/written-durations.js';
-import type { Field } from '../options/fields.js';
-import type { Timing } from '../protocol/timing.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import { type Cluster, Distances } from './distances.js';
-import { defaultOf } from './fields/leaf.js';
-import { optionsInUse } from './options-in-use.js';
-import type { Scenario, TimeScale } from './scenario.js';
-import { asksForDefault } from './sections/default-option.js';
-import { type MapTree, valueAt } from './text/tree.js';
+import { asDuration, asRange } from '../base/text/written-durations.ts';
+import type { Field } from '../options/fields.ts';
+import type { Timing } from '../protocol/timing.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import { type Cluster, Distances } from './distances.ts';
+import { defaultOf } from './fields/leaf.ts';
+import { optionsInUse } from './options-in-use.ts';
+import type { Scenario, TimeScale } from './scenario.ts';
+import { asksForDefault } from './sections/default-option.ts';
+import { type MapTree, valueAt } from './text/tree.ts';
 
 /** What a timeout waits for, as the means of the scenario's settings. */
 export interface Wait {

@@ -1,18 +1,18 @@
 // The checks that a protocol and its workload have by default. A report subtracts those that got a verdict.
 
-import { isAssertion } from '../base/text/names.js';
-import { membersChanged } from '../checkers/liveness/members-changed.js';
-import { oneLeader } from '../checkers/liveness/one-leader.js';
-import { findLiveness } from '../checkers/liveness/registry.js';
-import { someDecided } from '../checkers/liveness/some-decided.js';
-import type { PropertyDefinition } from '../checkers/property.js';
-import { DefinitionError } from './answers.js';
-import { defaultOf } from './fields/leaf.js';
-import { livenessChecks } from './liveness-checks.js';
-import { optionsInUse } from './options-in-use.js';
-import type { Omission, Scenario, UsualCheck } from './scenario.js';
-import { lostRoleOf } from './sections/eventually.js';
-import type { Topology } from './sections/topology.js';
+import { isAssertion } from '../base/text/names.ts';
+import { membersChanged } from '../checkers/liveness/members-changed.ts';
+import { oneLeader } from '../checkers/liveness/one-leader.ts';
+import { findLiveness } from '../checkers/liveness/registry.ts';
+import { someDecided } from '../checkers/liveness/some-decided.ts';
+import type { PropertyDefinition } from '../checkers/property.ts';
+import { DefinitionError } from './answers.ts';
+import { defaultOf } from './fields/leaf.ts';
+import { livenessChecks } from './liveness-checks.ts';
+import { optionsInUse } from './options-in-use.ts';
+import type { Omission, Scenario, UsualCheck } from './scenario.ts';
+import { lostRoleOf } from './sections/eventually.ts';
+import type { Topology } from './sections/topology.ts';
 
 interface Setting extends Pick<Scenario, 'run' | 'faults'> {
   /** Returns the safety properties that are guaranteed for a topology. */

@@ -1,9 +1,9 @@
-import type { Core } from './core.js';
-import type { Liar } from './lie.js';
-import type { Message, Microseconds, NodeId } from './message.js';
-import type { Machine } from './process/machine.js';
-import { type RandomStream, randomStream } from './random/random.js';
-import type { Signatures } from './signatures.js';
+import type { Core } from './core.ts';
+import type { Liar } from './lie.ts';
+import type { Message, Microseconds, NodeId } from './message.ts';
+import type { Machine } from './process/machine.ts';
+import { type RandomStream, randomStream } from './random/random.ts';
+import type { Signatures } from './signatures.ts';
 
 /** The Byzantine behavior that every protocol supports: the node receives messages but sends none. */
 export const SILENT = 'silent';

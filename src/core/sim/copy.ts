@@ -1,4 +1,4 @@
-import { copyPlain, NOT_PLAIN, type Purpose } from './copy-plain.js';
+import { copyPlain, NOT_PLAIN, type Purpose } from './copy-plain.ts';
 
 /** A watcher that is notified of each value that cannot be copied. The copy then refers to the original value. */
 export interface CopyWatcher {

@@ -1,13 +1,13 @@
-import { nodeEvent, type SimulationEvent, SYNC } from './events/event.js';
-import { type EventQueue, SortedList } from './events/event-queue.js';
-import { TimingWheel } from './events/timing-wheel.js';
-import { RollingHash } from './hash.js';
-import type { FeedTable } from './listening/feed-table.js';
-import type { FaultEffect } from './listening/listener.js';
-import type { Observation } from './listening/observation.js';
-import type { Message, Microseconds, NodeId } from './message.js';
-import type { Machine } from './process/machine.js';
-import type { ProcessHost } from './process/process-host.js';
+import { nodeEvent, type SimulationEvent, SYNC } from './events/event.ts';
+import { type EventQueue, SortedList } from './events/event-queue.ts';
+import { TimingWheel } from './events/timing-wheel.ts';
+import { RollingHash } from './hash.ts';
+import type { FeedTable } from './listening/feed-table.ts';
+import type { FaultEffect } from './listening/listener.ts';
+import type { Observation } from './listening/observation.ts';
+import type { Message, Microseconds, NodeId } from './message.ts';
+import type { Machine } from './process/machine.ts';
+import type { ProcessHost } from './process/process-host.ts';
 
 /** State shared by the components of a simulation: virtual time, the event queue, machines, feeds and hashes. */
 export class Core {

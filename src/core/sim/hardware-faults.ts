@@ -1,8 +1,8 @@
-import type { Core } from './core.js';
-import { type Corruption, type CrashState, endErrors, type FileFault } from './disk/disk-health.js';
-import type { Microseconds, NodeId } from './message.js';
-import type { Lifecycle } from './process/lifecycle.js';
-import type { TimerService } from './time/timer-service.js';
+import type { Core } from './core.ts';
+import { type Corruption, type CrashState, endErrors, type FileFault } from './disk/disk-health.ts';
+import type { Microseconds, NodeId } from './message.ts';
+import type { Lifecycle } from './process/lifecycle.ts';
+import type { TimerService } from './time/timer-service.ts';
 
 /** The disk faults that last for a period of time. */
 export type DiskTrouble = 'stall' | 'fail-sync' | 'lying-sync' | 'full';

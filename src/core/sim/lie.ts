@@ -1,5 +1,5 @@
-import type { Message, NodeId } from './message.js';
-import type { Signed } from './signatures.js';
+import type { Message, NodeId } from './message.ts';
+import type { Signed } from './signatures.ts';
 
 /** The capabilities of a Byzantine node that are available to a `Lie`. */
 export interface Liar {

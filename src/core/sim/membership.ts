@@ -1,6 +1,6 @@
-import type { Listener } from './listening/listener.js';
-import type { Observations } from './listening/observation.js';
-import type { Message, NodeId } from './message.js';
+import type { Listener } from './listening/listener.ts';
+import type { Observations } from './listening/observation.ts';
+import type { Message, NodeId } from './message.ts';
 
 /**
  * The role of a node that is not a cluster member, either because it has not been added yet or because it has learned

@@ -1,6 +1,6 @@
-import type { Lie } from './lie.js';
-import type { NodeId } from './message.js';
-import type { Host, Process } from './node.js';
+import type { Lie } from './lie.ts';
+import type { NodeId } from './message.ts';
+import type { Host, Process } from './node.ts';
 
 /** The constructor of a node's process. */
 export type Program = new (host: Host) => Process;

@@ -1,18 +1,18 @@
-import type { DiskDamage } from './disk/disk-health.js';
-import type { Disk } from './disk/disk-types.js';
-import type { DiskDevice, FileStore } from './disk/file-store.js';
-import type { LateResponse, SecondResponse } from './listening/listener.js';
-import type { Observation } from './listening/observation.js';
-import type { Message, Microseconds, NodeId, Timeouts } from './message.js';
-import type { NodeFact, ProgramFailure } from './process/node-facts.js';
-import type { OperatingSystem, ProcessEnd } from './process/operating-system.js';
-import type { OperatorCommand, Program } from './process/programs.js';
-import type { OperationReporter } from './process/reported-operations.js';
-import type { Tape } from './process/tape.js';
-import type { Distribution } from './random/distribution.js';
-import type { Signed } from './signatures.js';
-import type { DrawnPhase } from './time/timer-phase.js';
-import type { Status } from './world.js';
+import type { DiskDamage } from './disk/disk-health.ts';
+import type { Disk } from './disk/disk-types.ts';
+import type { DiskDevice, FileStore } from './disk/file-store.ts';
+import type { LateResponse, SecondResponse } from './listening/listener.ts';
+import type { Observation } from './listening/observation.ts';
+import type { Message, Microseconds, NodeId, Timeouts } from './message.ts';
+import type { NodeFact, ProgramFailure } from './process/node-facts.ts';
+import type { OperatingSystem, ProcessEnd } from './process/operating-system.ts';
+import type { OperatorCommand, Program } from './process/programs.ts';
+import type { OperationReporter } from './process/reported-operations.ts';
+import type { Tape } from './process/tape.ts';
+import type { Distribution } from './random/distribution.ts';
+import type { Signed } from './signatures.ts';
+import type { DrawnPhase } from './time/timer-phase.ts';
+import type { Status } from './world.ts';
 
 /** A node's only interface to the simulation. Each incarnation of each node has its own host. */
 export interface Host {

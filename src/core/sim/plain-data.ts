@@ -1,4 +1,4 @@
-import { haveEqualParts } from '../base/collections/equality.js';
+import { haveEqualParts } from '../base/collections/equality.ts';
 
 /** Returns true if two plain values (numbers, strings, arrays, plain objects and so on) are deeply equal. */
 export function isEqual(a: unknown, b: unknown): boolean {

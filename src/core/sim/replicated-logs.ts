@@ -1,9 +1,9 @@
-import type { Log } from './disk/disk-types.js';
-import type { FaultEffect, Listener } from './listening/listener.js';
-import type { Observations } from './listening/observation.js';
-import type { Microseconds, NodeId } from './message.js';
-import { isEqual } from './plain-data.js';
-import type { World } from './world.js';
+import type { Log } from './disk/disk-types.ts';
+import type { FaultEffect, Listener } from './listening/listener.ts';
+import type { Observations } from './listening/observation.ts';
+import type { Microseconds, NodeId } from './message.ts';
+import { isEqual } from './plain-data.ts';
+import type { World } from './world.ts';
 
 /**
  * A committed log prefix. The prefix is identified by its last entry, because logs that

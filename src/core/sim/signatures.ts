@@ -1,5 +1,5 @@
-import { RollingHash } from './hash.js';
-import type { NodeId } from './message.js';
+import { RollingHash } from './hash.ts';
+import type { NodeId } from './message.ts';
 
 /** Plain data with a node's signature. `signedBy` returns the signer if the data is unmodified. */
 export interface Signed<Content> {

@@ -1,10 +1,10 @@
-import type { Core } from './core.js';
-import type { Listener } from './listening/listener.js';
-import type { LinkOptions } from './network/link.js';
-import type { NodePlan } from './node-plan.js';
-import type { Distribution } from './random/distribution.js';
-import type { TimerPhase } from './time/timer-phase.js';
-import type { World } from './world.js';
+import type { Core } from './core.ts';
+import type { Listener } from './listening/listener.ts';
+import type { LinkOptions } from './network/link.ts';
+import type { NodePlan } from './node-plan.ts';
+import type { Distribution } from './random/distribution.ts';
+import type { TimerPhase } from './time/timer-phase.ts';
+import type { World } from './world.ts';
 
 /** The complete configuration of a run: its nodes and their environment. */
 export interface SimulationPlan {

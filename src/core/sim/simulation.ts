@@ -1,10 +1,10 @@
-import { assert } from '../base/assert.js';
-import { Lies } from './byzantine.js';
-import { copyOf, SILENT } from './copy.js';
-import { Core } from './core.js';
-import { DiskFeeds } from './disk/disk-feeds.js';
-import type { NodeDisk } from './disk/node-disk.js';
-import { eachOf } from './each-of.js';
+import { assert } from '../base/assert.ts';
+import { Lies } from './byzantine.ts';
+import { copyOf, SILENT } from './copy.ts';
+import { Core } from './core.ts';
+import { DiskFeeds } from './disk/disk-feeds.ts';
+import type { NodeDisk } from './disk/node-disk.ts';
+import { eachOf } from './each-of.ts';
 import {
   DELIVERY,
   DISCONNECT,
@@ -20,40 +20,40 @@ import {
   TIMEOUT,
   type Timer,
   WORK,
-} from './events/event.js';
-import { HardwareFaults } from './hardware-faults.js';
-import type { RollingHash } from './hash.js';
-import { FeedTable } from './listening/feed-table.js';
-import type { Listener } from './listening/listener.js';
-import { Membership, type Reconfigure } from './membership.js';
-import type { Message, Microseconds, NodeId } from './message.js';
-import { Connections } from './network/connections.js';
-import type { Degradation } from './network/link-trouble.js';
-import type { Interceptor } from './network/message-types.js';
-import { Network } from './network/network.js';
-import { Outbox } from './network/outbox.js';
-import { Transport } from './network/transport.js';
-import type { NodePlan } from './node-plan.js';
-import { freezeDeep, freezePlainParts } from './plain-data.js';
-import { type DeployedVersion, optionsOf } from './process/deployed-version.js';
-import type { Deployments } from './process/deployments.js';
-import { Executor, type ExecutorHooks } from './process/executor.js';
-import { Lifecycle } from './process/lifecycle.js';
-import { Machine } from './process/machine.js';
-import { createHost } from './process/misconfigured-host.js';
-import { NodeFacts } from './process/node-facts.js';
-import type { ProcessHost } from './process/process-host.js';
-import { type OperatorCommand, type Program, ProgramLog } from './process/programs.js';
-import { ServiceManager } from './process/service-manager.js';
-import { DEFAULT_GRACE_US, Termination } from './process/termination.js';
-import { WorkService } from './process/work.js';
-import { randomStream } from './random/random.js';
-import { Signatures } from './signatures.js';
-import type { SimulationPlan } from './simulation-plan.js';
-import { type DrawnPhase, drawLead, shiftClock, type TimerPhase } from './time/timer-phase.js';
-import { TimerService } from './time/timer-service.js';
-import type { PendingTimer } from './time/timers.js';
-import type { Status, World } from './world.js';
+} from './events/event.ts';
+import { HardwareFaults } from './hardware-faults.ts';
+import type { RollingHash } from './hash.ts';
+import { FeedTable } from './listening/feed-table.ts';
+import type { Listener } from './listening/listener.ts';
+import { Membership, type Reconfigure } from './membership.ts';
+import type { Message, Microseconds, NodeId } from './message.ts';
+import { Connections } from './network/connections.ts';
+import type { Degradation } from './network/link-trouble.ts';
+import type { Interceptor } from './network/message-types.ts';
+import { Network } from './network/network.ts';
+import { Outbox } from './network/outbox.ts';
+import { Transport } from './network/transport.ts';
+import type { NodePlan } from './node-plan.ts';
+import { freezeDeep, freezePlainParts } from './plain-data.ts';
+import { type DeployedVersion, optionsOf } from './process/deployed-version.ts';
+import type { Deployments } from './process/deployments.ts';
+import { Executor, type ExecutorHooks } from './process/executor.ts';
+import { Lifecycle } from './process/lifecycle.ts';
+import { Machine } from './process/machine.ts';
+import { createHost } from './process/misconfigured-host.ts';
+import { NodeFacts } from './process/node-facts.ts';
+import type { ProcessHost } from './process/process-host.ts';
+import { type OperatorCommand, type Program, ProgramLog } from './process/programs.ts';
+import { ServiceManager } from './process/service-manager.ts';
+import { DEFAULT_GRACE_US, Termination } from './process/termination.ts';
+import { WorkService } from './process/work.ts';
+import { randomStream } from './random/random.ts';
+import { Signatures } from './signatures.ts';
+import type { SimulationPlan } from './simulation-plan.ts';
+import { type DrawnPhase, drawLead, shiftClock, type TimerPhase } from './time/timer-phase.ts';
+import { TimerService } from './time/timer-service.ts';
+import type { PendingTimer } from './time/timers.ts';
+import type { Status, World } from './world.ts';
 
 const TIME_NEVER_DECREASES = 'virtual time never decreases';
 

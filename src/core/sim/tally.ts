@@ -1,5 +1,5 @@
-import type { NodeId } from './message.js';
-import { isEqual } from './plain-data.js';
+import type { NodeId } from './message.ts';
+import { isEqual } from './plain-data.ts';
 
 /**
  * A map from each sender to its latest value, for counting votes, acknowledgments and matching responses. Each sender

@@ -1,5 +1,5 @@
-import type { Disk } from './disk/disk-types.js';
-import type { Message, Microseconds, NodeId } from './message.js';
+import type { Disk } from './disk/disk-types.ts';
+import type { Message, Microseconds, NodeId } from './message.ts';
 
 /** A read-only view of a running simulation, used by properties, metrics, faults and reports. */
 export interface World {

@@ -1,5 +1,5 @@
-import type { FactKind } from './table.js';
-import { type Verdict, verdictOfFact } from './verdicts.js';
+import type { FactKind } from './table.ts';
+import { type Verdict, verdictOfFact } from './verdicts.ts';
 
 /** The parts of an exploration that decide its verdict. */
 interface Explored {

@@ -1,4 +1,4 @@
-import type { FactKind, table } from './table.js';
+import type { FactKind, table } from './table.ts';
 
 export type InconclusiveKind = {
   [Kind in FactKind]: (typeof table)[Kind]['severity'] extends 'inconclusive' ? Kind : never;

@@ -1,5 +1,5 @@
 // A result lists the checks that got no verdict. Every report words them with these functions.
-import { plural } from '../base/text/quantities.js';
+import { plural } from '../base/text/quantities.ts';
 
 export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound', 'violation'] as const;
 

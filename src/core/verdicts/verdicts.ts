@@ -1,4 +1,4 @@
-import { type DiagnosticCode, type FactKind, type Severity, severityOf } from './table.js';
+import { type DiagnosticCode, type FactKind, type Severity, severityOf } from './table.ts';
 
 // Combines the severities of facts into verdicts. Reports, pages, exit codes and test runners only present them.
 

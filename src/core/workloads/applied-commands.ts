@@ -1,10 +1,10 @@
-import { Column } from '../models/column.js';
-import { eachOf } from '../sim/each-of.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import type { World } from '../sim/world.js';
-import { SEQUENCES } from './history.js';
+import { Column } from '../models/column.ts';
+import { eachOf } from '../sim/each-of.ts';
+import type { Listener } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import type { World } from '../sim/world.ts';
+import { SEQUENCES } from './history.ts';
 
 /**
  * The maximum distance between a command's position in the order of responses and its position in the log. If the

@@ -1,6 +1,6 @@
-import { type Balances, bank } from '../models/bank.js';
-import type { Model } from '../models/model.js';
-import type { WorkloadDefinition } from './workload.js';
+import { type Balances, bank } from '../models/bank.ts';
+import type { Model } from '../models/model.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** The maximum transfer amount. It is large enough that two or three transfers can overdraw an account. */
 const MAX_AMOUNT = 40;

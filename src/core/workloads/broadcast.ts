@@ -1,6 +1,6 @@
-import type { Json, Model, Operation } from '../models/model.js';
-import { builtIn } from '../models/origin.js';
-import type { WorkloadDefinition } from './workload.js';
+import type { Json, Model, Operation } from '../models/model.ts';
+import { builtIn } from '../models/origin.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 const messages: Model = builtIn({
   name: 'broadcast',

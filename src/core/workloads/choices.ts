@@ -1,6 +1,6 @@
-import type { Microseconds } from '../sim/message.js';
-import { exponential, naturalLog } from '../sim/random/exact-math.js';
-import type { ClientsPlan, Phase, PhasesPlan } from './workload.js';
+import type { Microseconds } from '../sim/message.ts';
+import { exponential, naturalLog } from '../sim/random/exact-math.ts';
+import type { ClientsPlan, Phase, PhasesPlan } from './workload.ts';
 
 const PHASE_ORDER: readonly Phase[] = ['mixed', 'oneKey', 'readOnly', 'idle'];
 

@@ -1,14 +1,14 @@
-import type { Reply, Request, Result } from '../models/client.js';
-import type { Json, Operation } from '../models/model.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../sim/message.js';
-import { Node } from '../sim/node.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import { Tally } from '../sim/tally.js';
-import type { Status } from '../sim/world.js';
-import type { Choices } from './choices.js';
-import { AbandonedOperations, reportSecondResponse, TimeoutWatch } from './late-replies.js';
-import { RetryLimiter } from './retry-limiter.js';
-import { type ClientsPlan, finalReadsOf, type WorkloadDefinition } from './workload.js';
+import type { Reply, Request, Result } from '../models/client.ts';
+import type { Json, Operation } from '../models/model.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../sim/message.ts';
+import { Node } from '../sim/node.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import { Tally } from '../sim/tally.ts';
+import type { Status } from '../sim/world.ts';
+import type { Choices } from './choices.ts';
+import { AbandonedOperations, reportSecondResponse, TimeoutWatch } from './late-replies.ts';
+import { RetryLimiter } from './retry-limiter.ts';
+import { type ClientsPlan, finalReadsOf, type WorkloadDefinition } from './workload.ts';
 
 /** What the clients of a run have seen of the servers, and what the extra time asks of them. */
 export interface Contacts {

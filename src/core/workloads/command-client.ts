@@ -1,12 +1,12 @@
-import type { Reply, Request, Result } from '../models/client.js';
-import { equalJson } from '../models/json.js';
-import { isUpdate, type Json } from '../models/model.js';
-import type { Handlers, NodeId, Timeouts } from '../sim/message.js';
-import { Node } from '../sim/node.js';
-import { Tally } from '../sim/tally.js';
-import type { Status } from '../sim/world.js';
-import { type ClientOptions, requestOf, resultOf } from './client.js';
-import { reportSecondResponse } from './late-replies.js';
+import type { Reply, Request, Result } from '../models/client.ts';
+import { equalJson } from '../models/json.ts';
+import { isUpdate, type Json } from '../models/model.ts';
+import type { Handlers, NodeId, Timeouts } from '../sim/message.ts';
+import { Node } from '../sim/node.ts';
+import { Tally } from '../sim/tally.ts';
+import type { Status } from '../sim/world.ts';
+import { type ClientOptions, requestOf, resultOf } from './client.ts';
+import { reportSecondResponse } from './late-replies.ts';
 
 /** The name of the timer that makes a `CommandClient` retry when it has not been redirected. */
 export const LOST_PATIENCE = 'AskAgain';

@@ -1,5 +1,5 @@
-import { counter } from '../models/counter.js';
-import type { WorkloadDefinition } from './workload.js';
+import { counter } from '../models/counter.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** A replicated counter. A retried increment must be applied only once. */
 export const counterWorkload: WorkloadDefinition = {

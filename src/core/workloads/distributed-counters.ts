@@ -1,5 +1,5 @@
-import { counter } from '../models/counter.js';
-import type { DrawSource, WorkloadDefinition } from './workload.js';
+import { counter } from '../models/counter.ts';
+import type { DrawSource, WorkloadDefinition } from './workload.ts';
 
 /** The largest increment. */
 const MAX_AMOUNT = 5;

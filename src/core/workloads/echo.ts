@@ -1,5 +1,5 @@
-import { echoModel } from '../models/echo.js';
-import type { WorkloadDefinition } from './workload.js';
+import { echoModel } from '../models/echo.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Maelstrom's `echo`, the first exercise for a new program. */
 export const echoWorkload: WorkloadDefinition = {

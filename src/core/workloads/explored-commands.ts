@@ -1,5 +1,5 @@
-import type { Operation } from '../models/model.js';
-import type { ExploredCommand, WorkloadDefinition } from './workload.js';
+import type { Operation } from '../models/model.ts';
+import type { ExploredCommand, WorkloadDefinition } from './workload.ts';
 
 /** The second round overwrites what the first has written. */
 const ROUNDS = 2;

@@ -1,6 +1,6 @@
-import type { Model } from '../models/model.js';
-import { set } from '../models/set.js';
-import type { WorkloadDefinition } from './workload.js';
+import type { Model } from '../models/model.ts';
+import { set } from '../models/set.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Maelstrom's `g-set`: a grow-only set with a replica on each node. */
 export const gSetWorkload: WorkloadDefinition = {

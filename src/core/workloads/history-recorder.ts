@@ -1,11 +1,11 @@
-import { Column } from '../models/column.js';
-import { eachOf } from '../sim/each-of.js';
-import type { LateResponse, Listener, SecondResponse } from '../sim/listening/listener.js';
-import type { Observations } from '../sim/listening/observation.js';
-import type { NodeId } from '../sim/message.js';
-import { NameTable } from '../sim/name-table.js';
-import type { World } from '../sim/world.js';
-import { type History, type HistoryEvent, SEQUENCES } from './history.js';
+import { Column } from '../models/column.ts';
+import { eachOf } from '../sim/each-of.ts';
+import type { LateResponse, Listener, SecondResponse } from '../sim/listening/listener.ts';
+import type { Observations } from '../sim/listening/observation.ts';
+import type { NodeId } from '../sim/message.ts';
+import { NameTable } from '../sim/name-table.ts';
+import type { World } from '../sim/world.ts';
+import { type History, type HistoryEvent, SEQUENCES } from './history.ts';
 
 interface TimedResponse extends Pick<SecondResponse, 'outcome' | 'value'> {
   readonly atUs: number;

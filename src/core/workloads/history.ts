@@ -1,5 +1,5 @@
-import { instant } from '../base/text/quantities.js';
-import type { Microseconds } from '../sim/message.js';
+import { instant } from '../base/text/quantities.ts';
+import type { Microseconds } from '../sim/message.ts';
 
 /**
  * The multiplier that encodes a command as the single number `session * SEQUENCES + sequence`. Sequence numbers stay

@@ -1,6 +1,6 @@
-import type { Json, Model, Operation } from '../models/model.js';
-import { type Offsets, streams } from '../models/streams.js';
-import type { DrawSource, WorkloadDefinition } from './workload.js';
+import type { Json, Model, Operation } from '../models/model.ts';
+import { type Offsets, streams } from '../models/streams.ts';
+import type { DrawSource, WorkloadDefinition } from './workload.ts';
 
 /** Maelstrom's `kafka`. Each client tracks the next offset to read in each log. */
 export const kafkaWorkload: WorkloadDefinition = {

@@ -1,6 +1,6 @@
-import { kv } from '../models/kv.js';
-import type { Model } from '../models/model.js';
-import type { WorkloadDefinition } from './workload.js';
+import { kv } from '../models/kv.ts';
+import type { Model } from '../models/model.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Every written string is unique, so a read shows which writes it saw, and in which order. */
 export const kvWorkload: WorkloadDefinition = {

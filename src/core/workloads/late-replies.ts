@@ -1,10 +1,10 @@
-import { duration } from '../base/text/quantities.js';
-import type { Reply, Request, Result } from '../models/client.js';
-import type { LateResponse } from '../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../sim/message.js';
-import type { Host } from '../sim/node.js';
-import type { Tally } from '../sim/tally.js';
-import { SEQUENCES } from './history.js';
+import { duration } from '../base/text/quantities.ts';
+import type { Reply, Request, Result } from '../models/client.ts';
+import type { LateResponse } from '../sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../sim/message.ts';
+import type { Host } from '../sim/node.ts';
+import type { Tally } from '../sim/tally.ts';
+import { SEQUENCES } from './history.ts';
 
 /** The number of late responses that triggers the warning. A few late responses are normal while a cluster starts. */
 const MANY = 10;

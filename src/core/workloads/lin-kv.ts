@@ -1,5 +1,5 @@
-import { registerWorkload } from './register.js';
-import type { WorkloadDefinition } from './workload.js';
+import { registerWorkload } from './register.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** A value that is never written. */
 const NEVER_WRITTEN = 0;

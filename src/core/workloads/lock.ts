@@ -1,6 +1,6 @@
-import { lock } from '../models/lock.js';
-import type { Model } from '../models/model.js';
-import type { WorkloadDefinition } from './workload.js';
+import { lock } from '../models/lock.ts';
+import type { Model } from '../models/model.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Clients identify themselves by name. A rejected acquire or release is an ordinary response. */
 export const lockWorkload: WorkloadDefinition = {

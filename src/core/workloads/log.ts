@@ -1,6 +1,6 @@
-import { log } from '../models/log.js';
-import type { Model } from '../models/model.js';
-import type { WorkloadDefinition } from './workload.js';
+import { log } from '../models/log.ts';
+import type { Model } from '../models/model.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Every entry is unique, so a read shows which appends it saw, and in which order. */
 export const logWorkload: WorkloadDefinition = {

@@ -1,9 +1,9 @@
-import type { Reply, Request } from '../models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../sim/message.js';
-import { type Host, Node } from '../sim/node.js';
-import type { Status } from '../sim/world.js';
-import { Client, type ClientCommand, type ClientOptions, enlist } from './client.js';
-import { RetryLimiter } from './retry-limiter.js';
+import type { Reply, Request } from '../models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../sim/message.ts';
+import { type Host, Node } from '../sim/node.ts';
+import type { Status } from '../sim/world.ts';
+import { Client, type ClientCommand, type ClientOptions, enlist } from './client.ts';
+import { RetryLimiter } from './retry-limiter.ts';
 
 /** The maximum number of operations in flight per client. A client that has reached this limit drops new operations. */
 const MAX_IN_FLIGHT = 1000;

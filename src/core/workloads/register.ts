@@ -1,5 +1,5 @@
-import { register } from '../models/register.js';
-import type { WorkloadDefinition } from './workload.js';
+import { register } from '../models/register.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /**
  * Every written value is unique, so a read shows which write it saw. A compare-and-set expects the last value that its

@@ -1,18 +1,18 @@
-import { bankWorkload } from './bank.js';
-import { broadcastWorkload } from './broadcast.js';
-import { counterWorkload } from './counter.js';
-import { gCounterWorkload, pnCounterWorkload } from './distributed-counters.js';
-import { echoWorkload } from './echo.js';
-import { gSetWorkload } from './g-set.js';
-import { kafkaWorkload } from './kafka.js';
-import { kvWorkload } from './kv.js';
-import { linKvWorkload } from './lin-kv.js';
-import { lockWorkload } from './lock.js';
-import { logWorkload } from './log.js';
-import { registerWorkload } from './register.js';
-import { txnListAppendWorkload, txnRwRegisterWorkload, txnWorkload } from './txn.js';
-import { uniqueIdsWorkload } from './unique-ids.js';
-import type { WorkloadDefinition } from './workload.js';
+import { bankWorkload } from './bank.ts';
+import { broadcastWorkload } from './broadcast.ts';
+import { counterWorkload } from './counter.ts';
+import { gCounterWorkload, pnCounterWorkload } from './distributed-counters.ts';
+import { echoWorkload } from './echo.ts';
+import { gSetWorkload } from './g-set.ts';
+import { kafkaWorkload } from './kafka.ts';
+import { kvWorkload } from './kv.ts';
+import { linKvWorkload } from './lin-kv.ts';
+import { lockWorkload } from './lock.ts';
+import { logWorkload } from './log.ts';
+import { registerWorkload } from './register.ts';
+import { txnListAppendWorkload, txnRwRegisterWorkload, txnWorkload } from './txn.ts';
+import { uniqueIdsWorkload } from './unique-ids.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** The built-in workloads, in listing order. */
 export const workloads: readonly WorkloadDefinition[] = [

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../sim/message.js';
+import type { Microseconds } from '../sim/message.ts';
 
 /** The limits on a client's retries. A null value disables the corresponding limit. */
 export interface RetryLimits {

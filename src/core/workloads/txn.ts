@@ -1,7 +1,7 @@
-import { listAppend } from '../models/list-append.js';
-import type { Model } from '../models/model.js';
-import { rwRegister } from '../models/rw-register.js';
-import type { DrawSource, WorkloadDefinition } from './workload.js';
+import { listAppend } from '../models/list-append.ts';
+import type { Model } from '../models/model.ts';
+import { rwRegister } from '../models/rw-register.ts';
+import type { DrawSource, WorkloadDefinition } from './workload.ts';
 
 /** The maximum number of steps in a transaction. */
 const MAX_STEPS = 4;

@@ -1,5 +1,5 @@
-import { uniqueIdsModel } from '../models/unique-ids.js';
-import type { WorkloadDefinition } from './workload.js';
+import { uniqueIdsModel } from '../models/unique-ids.ts';
+import type { WorkloadDefinition } from './workload.ts';
 
 /** Maelstrom's `unique-ids`. */
 export const uniqueIdsWorkload: WorkloadDefinition = {

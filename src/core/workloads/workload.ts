@@ -1,8 +1,8 @@
-import type { Model, Operation } from '../models/model.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import type { MaelstromPlan } from './maelstrom/generator.js';
-import type { RetryLimits } from './retry-limiter.js';
+import type { Model, Operation } from '../models/model.ts';
+import type { Microseconds } from '../sim/message.ts';
+import type { Distribution } from '../sim/random/distribution.ts';
+import type { MaelstromPlan } from './maelstrom/generator.ts';
+import type { RetryLimits } from './retry-limiter.ts';
 
 /** A workload: a data model and a generator of operations on it. */
 export interface WorkloadDefinition {

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import { loadEsbuild, withEsbuildRestart } from '../build-tools.js';
-import { withCurrentSources } from './current-sources.js';
-import { restorePlaces } from './error-places.js';
+import { loadEsbuild, withEsbuildRestart } from '../build-tools.ts';
+import { withCurrentSources } from './current-sources.ts';
+import { restorePlaces } from './error-places.ts';
 
 export const SCRIPT = /\.[cm]?[jt]sx?$/;
 

@@ -3,8 +3,8 @@
 // bundler applies neither tsconfig.json nor package.json to a path from a plugin.
 import { dirname, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import { isFile, isInstalled } from '../files.js';
-import { isTypeScript, typeScriptNamesOf } from '../imports.js';
+import { isFile, isInstalled } from '../files.ts';
+import { isTypeScript, typeScriptNamesOf } from '../imports.ts';
 
 /** A name of a JavaScript file between quotes. */
 const QUOTED_SCRIPT = /(?<=['"`])[^'"`\n]+\.[cm]?jsx?(?=['"`])/g;

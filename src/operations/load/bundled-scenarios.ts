@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
-import { asTyped, findFiles } from '../../io/files.js';
-import { packageRoot } from '../../io/package-root.js';
-import { readText } from '../../io/text-file.js';
-import { findPreset } from '../../protocols/presets/index.js';
+import { asTyped, findFiles } from '../../io/files.ts';
+import { packageRoot } from '../../io/package-root.ts';
+import { readText } from '../../io/text-file.ts';
+import { findPreset } from '../../protocols/presets/index.ts';
 
 /** A scenario that ships with splitbrain. */
 export interface BundledScenario {

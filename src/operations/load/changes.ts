@@ -1,6 +1,6 @@
-import { withExportedValue, withLiteralValue } from '../store/secrets/variable-flags.js';
-import type { Changes } from '../workers/jobs/subject.js';
-import { parseOverride } from './parse-override.js';
+import { withExportedValue, withLiteralValue } from '../store/secrets/variable-flags.ts';
+import type { Changes } from '../workers/jobs/subject.ts';
+import { parseOverride } from './parse-override.ts';
 
 /** Changes to a scenario, as given by `--set`, `--bug` and `--variant`. */
 export interface ChangeOptions {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { customProtocolPath } from '../../core/scenario/load.js';
-import { isFile } from '../../io/files.js';
-import { localModules } from '../../io/imports.js';
-import { asyncProgramsOf, programWords } from '../../programs/index.js';
-import { goSourcesOf } from '../../programs/node.js';
-import type { Changes, ScenarioSource } from '../workers/jobs/subject.js';
-import { programHomeOf } from './program-home.js';
+import { customProtocolPath } from '../../core/scenario/load.ts';
+import { isFile } from '../../io/files.ts';
+import { localModules } from '../../io/imports.ts';
+import { asyncProgramsOf, programWords } from '../../programs/index.ts';
+import { goSourcesOf } from '../../programs/node.ts';
+import type { Changes, ScenarioSource } from '../workers/jobs/subject.ts';
+import { programHomeOf } from './program-home.ts';
 
 /** The absolute paths of the code that a scenario names. */
 interface NamedCode {

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { isFile, isInstalled } from '../../io/files.js';
-import { localModules } from '../../io/imports.js';
+import { isFile, isInstalled } from '../../io/files.ts';
+import { localModules } from '../../io/imports.ts';
 
 const { cache } = module.createRequire(resolve('any.js'));
 

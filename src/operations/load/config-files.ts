@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { UsageError } from '../../core/options/usage-error.js';
-import { kindOfKey, type Preset, settingAt, unmodelledAt, votersAt } from '../../core/protocol/presets/preset.js';
-import { type Override, readOverrides } from '../../core/scenario/layers/flags.js';
-import { unvariedTree } from '../../core/scenario/layers/layers.js';
-import { mapConfigs } from '../../core/scenario/text/config-files.js';
-import { Problems, positionOf } from '../../core/scenario/text/problem.js';
-import { type BaseFile, type ConfigFile, pathFrom } from '../../core/scenario/text/scenario-text.js';
-import { type MapTree, type ScalarTree, sourceOf, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { parseYaml } from '../../core/scenario/text/yaml.js';
-import { flagsWithSeparateValue, isPropertiesFile, parseConfig } from '../../io/product-config.js';
-import { readProperties } from '../../io/properties-file.js';
-import { checkStartScript } from '../../io/start-script.js';
-import { readText } from '../../io/text-file.js';
-import { findPreset, presets } from '../../protocols/presets/index.js';
-import type { ScenarioSource } from '../workers/jobs/subject.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { kindOfKey, type Preset, settingAt, unmodelledAt, votersAt } from '../../core/protocol/presets/preset.ts';
+import { type Override, readOverrides } from '../../core/scenario/layers/flags.ts';
+import { unvariedTree } from '../../core/scenario/layers/layers.ts';
+import { mapConfigs } from '../../core/scenario/text/config-files.ts';
+import { Problems, positionOf } from '../../core/scenario/text/problem.ts';
+import { type BaseFile, type ConfigFile, pathFrom } from '../../core/scenario/text/scenario-text.ts';
+import { type MapTree, type ScalarTree, sourceOf, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../core/scenario/text/yaml.ts';
+import { flagsWithSeparateValue, isPropertiesFile, parseConfig } from '../../io/product-config.ts';
+import { readProperties } from '../../io/properties-file.ts';
+import { checkStartScript } from '../../io/start-script.ts';
+import { readText } from '../../io/text-file.ts';
+import { findPreset, presets } from '../../protocols/presets/index.ts';
+import type { ScenarioSource } from '../workers/jobs/subject.ts';
 
 /**
  * Reads the configuration files that the presets of a scenario, of its bases and of `--set` name.

@@ -1,5 +1,5 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { defaultOf } from '../../core/scenario/fields/leaf.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { defaultOf } from '../../core/scenario/fields/leaf.ts';
 
 /**
  * Returns the reasons why the default export of a protocol file is unusable, such as an invalid option default. Each

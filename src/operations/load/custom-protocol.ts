@@ -2,16 +2,16 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure } from 'esbuild';
-import { ProtocolSourceError } from '../../core/protocol/check-source.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { CustomProtocolError } from '../../io/custom-protocol-error.js';
-import { asTyped } from '../../io/files.js';
-import { userCode } from '../../io/load-settings.js';
-import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
-import { problemsOfDefinition } from './custom-definition.js';
-import { withChangedModule } from './fixed-modules.js';
-import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
-import { enableTypeScript } from './typescript.js';
+import { ProtocolSourceError } from '../../core/protocol/check-source.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { CustomProtocolError } from '../../io/custom-protocol-error.ts';
+import { asTyped } from '../../io/files.ts';
+import { userCode } from '../../io/load-settings.ts';
+import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.ts';
+import { problemsOfDefinition } from './custom-definition.ts';
+import { withChangedModule } from './fixed-modules.ts';
+import { importWithHooks, REVISION_MARK } from './protocol-hooks.ts';
+import { enableTypeScript } from './typescript.ts';
 
 /**
  * Loads the protocol that a scenario names by path (`protocol: { use: ./lock.js }`), relative to the scenario file.
@@ -61,7 +61,7 @@ async function importRevision(path: string, file: string): Promise<{ readonly de
 
 /** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
 async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
-  const { compile } = await import('../../io/compile/compile.js');
+  const { compile } = await import('../../io/compile/compile.ts');
   try {
     await compile(file, { packages: 'external', format: 'esm', absWorkingDir: realpathSync(dirname(file)) });
     return null;

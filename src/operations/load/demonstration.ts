@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { runSeed } from '../../core/runner/run.js';
-import { loadScenarios } from '../../core/scenario/load.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { packageRoot } from '../../io/package-root.js';
-import { readText } from '../../io/text-file.js';
-import { registryWith } from '../../protocols/registry-with.js';
-import type { Order } from '../../report/page/opening.js';
-import { withoutComments } from '../store/secrets/omissions.js';
+import { runSeed } from '../../core/runner/run.ts';
+import { loadScenarios } from '../../core/scenario/load.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { packageRoot } from '../../io/package-root.ts';
+import { readText } from '../../io/text-file.ts';
+import { registryWith } from '../../protocols/registry-with.ts';
+import type { Order } from '../../report/page/opening.ts';
+import { withoutComments } from '../store/secrets/omissions.ts';
 
 /** The scenario that a planted bug names in `shownBy` exposes it within this many seeds. */
 export const DEMONSTRATION_SEEDS = 20;

@@ -1,5 +1,5 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import { DURATION, parseQuantity } from '../../core/scenario/fields/quantity.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { DURATION, parseQuantity } from '../../core/scenario/fields/quantity.ts';
 
 /** Parses a duration such as `3s` into microseconds. */
 export function parseDuration(text: string, option: string): number {

@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { invocation } from '../../core/base/text/commands.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { changedBinaries, changedMachine } from '../../programs/index.js';
-import { restoredRecord, reusableSearchPath } from '../../programs/node.js';
-import type { CommonOptions } from '../options.js';
-import type { Artifact } from '../store/formats/artifact.js';
-import { rememberFlags } from '../store/secrets/find-secrets.js';
-import { suppliesMaskedValue } from '../store/secrets/placeholders.js';
-import { restored } from '../store/secrets/stored-sources.js';
-import { parseSeed } from '../workers/jobs/seeds/seeds.js';
-import type { Changes, Subject } from '../workers/jobs/subject.js';
-import { parseChanges } from './changes.js';
-import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.js';
+import { invocation } from '../../core/base/text/commands.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { changedBinaries, changedMachine } from '../../programs/index.ts';
+import { restoredRecord, reusableSearchPath } from '../../programs/node.ts';
+import type { CommonOptions } from '../options.ts';
+import type { Artifact } from '../store/formats/artifact.ts';
+import { rememberFlags } from '../store/secrets/find-secrets.ts';
+import { suppliesMaskedValue } from '../store/secrets/placeholders.ts';
+import { restored } from '../store/secrets/stored-sources.ts';
+import { parseSeed } from '../workers/jobs/seeds/seeds.ts';
+import type { Changes, Subject } from '../workers/jobs/subject.ts';
+import { parseChanges } from './changes.ts';
+import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.ts';
 
 /** Options that identify one run of a scenario. */
 export interface SeedChoice extends CommonOptions {
@@ -67,7 +67,7 @@ function unchangeableBy(flag: string): UsageError {
 async function runOfArtifact(file: string, options: SeedChoice, command: string): Promise<OneRun> {
   const flag = (['seed', 'variant', 'bug', 'strict'] as const).find((name) => options[name] !== undefined);
   if (flag !== undefined) throw unchangeableBy(flag);
-  const { readArtifact, scenarioPathOf } = await import('../store/formats/read-artifact.js');
+  const { readArtifact, scenarioPathOf } = await import('../store/formats/read-artifact.ts');
   const artifact = await readArtifact(file);
   if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
     throw new UsageError(

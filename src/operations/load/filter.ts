@@ -1,7 +1,7 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { NothingSelected, UsageError } from '../../core/options/usage-error.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { labelOf } from '../../report/label.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { labelOf } from '../../report/label.ts';
 
 /** Options that select among the scenarios that were found. */
 export interface FilterOptions {

@@ -1,13 +1,13 @@
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
-import { UsageError } from '../../core/options/usage-error.js';
-import { edited } from '../../core/scenario/fixes/apply.js';
-import type { Edit } from '../../core/scenario/fixes/fix.js';
-import { reasonOf, writeFileAtomically } from '../../io/sink.js';
-import { OutputError } from '../../io/write-all.js';
-import { plainPainter } from '../../report/painter.js';
-import type { ScenarioSource } from '../workers/jobs/subject.js';
-import { parseChanges } from './changes.js';
-import { loadSource } from './load.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { edited } from '../../core/scenario/fixes/apply.ts';
+import type { Edit } from '../../core/scenario/fixes/fix.ts';
+import { reasonOf, writeFileAtomically } from '../../io/sink.ts';
+import { OutputError } from '../../io/write-all.ts';
+import { plainPainter } from '../../report/painter.ts';
+import type { ScenarioSource } from '../workers/jobs/subject.ts';
+import { parseChanges } from './changes.ts';
+import { loadSource } from './load.ts';
 
 /** The most corrections that are made to one file. */
 const MOST_FIXES = 200;

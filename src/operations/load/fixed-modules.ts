@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { resolve } from 'node:path';
 import { types } from 'node:util';
-import { isFile, isInstalled } from '../../io/files.js';
-import { importedFile, localModules, specifiersOf } from '../../io/imports.js';
-import { userCode } from '../../io/load-settings.js';
+import { isFile, isInstalled } from '../../io/files.ts';
+import { importedFile, localModules, specifiersOf } from '../../io/imports.ts';
+import { userCode } from '../../io/load-settings.ts';
 
 const { cache } = module.createRequire(resolve('any.js'));
 

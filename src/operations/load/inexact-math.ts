@@ -1,9 +1,9 @@
 /** Finds the operations in a protocol's source whose results ECMAScript leaves to the processor and the engine. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { loadParser } from '../../io/build-tools.js';
-import { isFile } from '../../io/files.js';
-import { localModules } from '../../io/imports.js';
+import { loadParser } from '../../io/build-tools.ts';
+import { isFile } from '../../io/files.ts';
+import { localModules } from '../../io/imports.ts';
 
 const FUNCTION = '(?:a?(?:sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log1p|log2|log10|pow)';
 const INEXACT = new RegExp(`^${FUNCTION}$`);

@@ -1,14 +1,14 @@
 import { dirname, resolve } from 'node:path';
-import { suggestName } from '../../core/options/synonyms.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { isProtocolFile } from '../../core/scenario/registry.js';
-import { CustomProtocolError } from '../../io/custom-protocol-error.js';
-import { definesPrograms } from '../../programs/index.js';
-import { loadPlugins } from '../../programs/node.js';
-import { protocols } from '../../protocols/registry.js';
-import { hideSecretsBeside } from '../store/secrets/find-secrets.js';
-import { loadCustomProtocol } from './custom-protocol.js';
+import { suggestName } from '../../core/options/synonyms.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { isProtocolFile } from '../../core/scenario/registry.ts';
+import { CustomProtocolError } from '../../io/custom-protocol-error.ts';
+import { definesPrograms } from '../../programs/index.ts';
+import { loadPlugins } from '../../programs/node.ts';
+import { protocols } from '../../protocols/registry.ts';
+import { hideSecretsBeside } from '../store/secrets/find-secrets.ts';
+import { loadCustomProtocol } from './custom-protocol.ts';
 
 /**
  * Loads a protocol by name or by path.

@@ -1,8 +1,8 @@
-import { lengthForPeriods, needsProbe, type ProbedPeriods } from '../../core/scenario/periods/run-length.js';
-import type { CommonOptions } from '../options.js';
-import type { Changes, ScenarioSource, Subject } from '../workers/jobs/subject.js';
-import { basicJobs } from '../workers/pool/jobs.js';
-import { type Loaded, loadSource } from './load.js';
+import { lengthForPeriods, needsProbe, type ProbedPeriods } from '../../core/scenario/periods/run-length.ts';
+import type { CommonOptions } from '../options.ts';
+import type { Changes, ScenarioSource, Subject } from '../workers/jobs/subject.ts';
+import { basicJobs } from '../workers/pool/jobs.ts';
+import { type Loaded, loadSource } from './load.ts';
 
 export type PeriodOptions = Pick<CommonOptions, 'painter' | 'pool' | 'signal'>;
 
@@ -22,7 +22,7 @@ export async function loadWithPeriods(source: ScenarioSource, given: Changes, op
 }
 
 async function periodsOf(subjects: readonly Subject[], { pool: given, signal }: PeriodOptions): Promise<ProbedPeriods> {
-  const { withPool } = await import('../workers/pool/pool.js');
+  const { withPool } = await import('../workers/pool/pool.ts');
   return withPool(given, { size: 1 }, async (pool) => {
     const periods: Record<string, number> = {};
     for (const subject of subjects) {

@@ -1,28 +1,28 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { addPublicNames } from '../../core/base/text/secrets.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { customProtocolPath, loadScenarios, type Override } from '../../core/scenario/load.js';
-import type { CustomFile } from '../../core/scenario/registry.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { formatProblem } from '../../core/scenario/text/frame.js';
-import type { Problem } from '../../core/scenario/text/problem.js';
-import { textsOf, topLevelField } from '../../core/scenario/text/scenario-text.js';
-import { CustomProtocolError } from '../../io/custom-protocol-error.js';
-import { declareInputs, isGuardingInputs } from '../../io/input-guard.js';
-import { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } from '../../programs/index.js';
-import { linkPrograms, loadPlugins, loadWithoutDefinition, programsOf, type Servers } from '../../programs/node.js';
-import { registryWith } from '../../protocols/registry-with.js';
-import { type Painter, plainPainter } from '../../report/painter.js';
-import { hideSecretsOf, rememberFlags } from '../store/secrets/find-secrets.js';
-import { restoredRegression } from '../store/secrets/stored-sources.js';
-import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../workers/jobs/subject.js';
-import { programHomeOf } from './program-home.js';
-import { PROJECT_FILES } from './project/names.js';
-import { allProtocols, protocolsNamedIn } from './protocols.js';
-import { baseFilesOf, withReferencedFiles } from './referenced-files.js';
-import { readScenarioText } from './scenario-file.js';
+import { addPublicNames } from '../../core/base/text/secrets.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { customProtocolPath, loadScenarios, type Override } from '../../core/scenario/load.ts';
+import type { CustomFile } from '../../core/scenario/registry.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { formatProblem } from '../../core/scenario/text/frame.ts';
+import type { Problem } from '../../core/scenario/text/problem.ts';
+import { textsOf, topLevelField } from '../../core/scenario/text/scenario-text.ts';
+import { CustomProtocolError } from '../../io/custom-protocol-error.ts';
+import { declareInputs, isGuardingInputs } from '../../io/input-guard.ts';
+import { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } from '../../programs/index.ts';
+import { linkPrograms, loadPlugins, loadWithoutDefinition, programsOf, type Servers } from '../../programs/node.ts';
+import { registryWith } from '../../protocols/registry-with.ts';
+import { type Painter, plainPainter } from '../../report/painter.ts';
+import { hideSecretsOf, rememberFlags } from '../store/secrets/find-secrets.ts';
+import { restoredRegression } from '../store/secrets/stored-sources.ts';
+import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../workers/jobs/subject.ts';
+import { programHomeOf } from './program-home.ts';
+import { PROJECT_FILES } from './project/names.ts';
+import { allProtocols, protocolsNamedIn } from './protocols.ts';
+import { baseFilesOf, withReferencedFiles } from './referenced-files.ts';
+import { readScenarioText } from './scenario-file.ts';
 
 export type { Changes, ScenarioSource };
 
@@ -51,7 +51,7 @@ export async function loadSource(
   if (missing !== null)
     return { subjects: [], scenarios: [], problems: [format(missing)], warnings: [], details: [missing] };
   if (isGuardingInputs() && isUserCode(source, changes))
-    declareInputs(await (await import('./code-files.js')).codeOf(source, changes.overrides));
+    declareInputs(await (await import('./code-files.ts')).codeOf(source, changes.overrides));
   const custom = await customProtocol(source, changes.overrides);
   if (custom !== null && 'severity' in custom)
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
@@ -188,7 +188,7 @@ async function customProtocol(
   const path = customProtocolPath(source, overrides);
   const programs = asyncProgramsOf(source, overrides);
   if (path === null && programs === null) return null;
-  const loader = await import('./custom-protocol.js');
+  const loader = await import('./custom-protocol.ts');
   try {
     if (path === null) return await loadWithoutDefinition(programs!, file);
     const definition = await loader.loadCustomProtocol(path, file);
@@ -213,7 +213,7 @@ async function aroundProtocol(scenario: string, path: string): Promise<CustomFil
   const directories = new Set([dirname(protocol), resolve(dirname(scenario))]);
   const names = [...directories].flatMap(namesIn);
   const scenarios = names.flatMap((name) => /^(.+)\.ya?ml$/i.exec(name)?.[1] ?? []);
-  const { inexactMathIn } = await import('./inexact-math.js');
+  const { inexactMathIn } = await import('./inexact-math.ts');
   return { scenarios, inexactMath: await inexactMathIn(protocol) };
 }
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
-import { UsageError } from '../../core/options/usage-error.js';
-import { loadEsbuild } from '../../io/build-tools.js';
-import { importedFile, isTypeScript } from '../../io/imports.js';
-import type { CarriedModules } from '../../report/page/opening.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { loadEsbuild } from '../../io/build-tools.ts';
+import { importedFile, isTypeScript } from '../../io/imports.ts';
+import type { CarriedModules } from '../../report/page/opening.ts';
 
 /** @throws UsageError if a file imports a package or a Node module, which a page cannot provide */
 export async function carriedModules(file: string): Promise<CarriedModules> {

@@ -1,8 +1,8 @@
-import type { SeedRun } from '../../core/runner/run.js';
-import type { Order } from '../../report/page/opening.js';
-import { withOmissions } from '../store/secrets/stored-sources.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import { carriedSource } from './player.js';
+import type { SeedRun } from '../../core/runner/run.ts';
+import type { Order } from '../../report/page/opening.ts';
+import { withOmissions } from '../store/secrets/stored-sources.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import { carriedSource } from './player.ts';
 
 /**
  * Returns the request with which a page plays one seed or schedule. The page simulates the run if it can. A run of
@@ -23,6 +23,6 @@ export async function pageOrder(
   const { searchPath: _, ...choice } = changes;
   const order = { ...carried, ...choice, overrides, seed, strict };
   if (isPlayable) return { ...order, schedule };
-  const { recordingOf } = await import('../store/formats/recording.js');
+  const { recordingOf } = await import('../store/formats/recording.ts');
   return { ...order, recording: recordingOf(scenario, await record(), strict, schedule) };
 }

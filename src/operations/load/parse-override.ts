@@ -1,5 +1,5 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import type { Override } from '../../core/scenario/load.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { Override } from '../../core/scenario/load.ts';
 
 /** Parses one `--set`. The value may contain `=`. */
 export function parseOverride(text: string): Override {

@@ -1,21 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { secretIn, withoutSecrets } from '../../core/base/text/secrets.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { customProtocolPath } from '../../core/scenario/load.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { packageRoot } from '../../io/package-root.js';
-import { asyncProgramsOf } from '../../programs/index.js';
-import { carriedPrograms } from '../../programs/node.js';
-import type { CarriedModules } from '../../report/page/opening.js';
-import type { Source } from '../../report/page/sweep-page.js';
-import type { PlayerAssets } from '../../report/reporters/reporter.js';
-import { changesOf } from '../store/formats/artifact.js';
-import { withOmissions } from '../store/secrets/stored-sources.js';
-import type { RecordingPlan } from '../sweeps/record-for-report.js';
-import { type Changes, namesExecutables, type ScenarioSource } from './load.js';
-import type { Selection } from './select.js';
+import { secretIn, withoutSecrets } from '../../core/base/text/secrets.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { customProtocolPath } from '../../core/scenario/load.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { packageRoot } from '../../io/package-root.ts';
+import { asyncProgramsOf } from '../../programs/index.ts';
+import { carriedPrograms } from '../../programs/node.ts';
+import type { CarriedModules } from '../../report/page/opening.ts';
+import type { Source } from '../../report/page/sweep-page.ts';
+import type { PlayerAssets } from '../../report/reporters/reporter.ts';
+import { changesOf } from '../store/formats/artifact.ts';
+import { withOmissions } from '../store/secrets/stored-sources.ts';
+import type { RecordingPlan } from '../sweeps/record-for-report.ts';
+import { type Changes, namesExecutables, type ScenarioSource } from './load.ts';
+import type { Selection } from './select.ts';
 
 /** Returns the player's HTML page, as produced by the build. */
 export function playerPage(): string {
@@ -37,8 +37,8 @@ export async function carriedProtocol(
     return programs && carriedPrograms(programs, file, null);
   }
   const definition = resolve(dirname(file), path);
-  const modules = await (await import('./page-modules.js')).carriedModules(definition);
-  const { asyncPrograms } = await (await import('./custom-protocol.js')).loadCustomProtocol(path, file);
+  const modules = await (await import('./page-modules.ts')).carriedModules(definition);
+  const { asyncPrograms } = await (await import('./custom-protocol.ts')).loadCustomProtocol(path, file);
   if (asyncPrograms === undefined) return modules;
   return carriedPrograms(asyncPrograms, definition, modules);
 }
@@ -84,7 +84,7 @@ export async function playerFor(
   const recordings =
     unplayable.length === 0
       ? null
-      : await (await import('../sweeps/record-for-report.js')).recordForReport(unplayable, { ...plan, subjects });
+      : await (await import('../sweeps/record-for-report.ts')).recordForReport(unplayable, { ...plan, subjects });
   return {
     page: playerPage(),
     originOf: (result) => {

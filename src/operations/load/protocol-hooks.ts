@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import module, { type ResolveFnOutput as Resolved, type ResolveHookSync } from 'node:module';
-import { entryModule } from '../../io/package-root.js';
-import { libraryEntryFor } from './library-entry.js';
+import { entryModule } from '../../io/package-root.ts';
+import { libraryEntryFor } from './library-entry.ts';
 
 /**
  * The prefix of the URL query that makes Node reload a module. The resolve hook adds the same query to the module's

@@ -1,13 +1,13 @@
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { Override } from '../../core/scenario/load.js';
-import { type BaseFile, topLevelField } from '../../core/scenario/text/scenario-text.js';
-import { bundledFile, locateScenario } from '../../io/bundled-paths.js';
-import { forwardSlashes } from '../../io/files.js';
-import type { ScenarioSource } from '../workers/jobs/subject.js';
-import { readConfigFiles } from './config-files.js';
-import { readScenarioText } from './scenario-file.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { Override } from '../../core/scenario/load.ts';
+import { type BaseFile, topLevelField } from '../../core/scenario/text/scenario-text.ts';
+import { bundledFile, locateScenario } from '../../io/bundled-paths.ts';
+import { forwardSlashes } from '../../io/files.ts';
+import type { ScenarioSource } from '../workers/jobs/subject.ts';
+import { readConfigFiles } from './config-files.ts';
+import { readScenarioText } from './scenario-file.ts';
 
 const MAX_DEPTH = 20;
 

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
-import { UsageError } from '../../core/options/usage-error.js';
-import { LARGEST_FILE, tooLarge } from '../../core/scenario/text/yaml-limits.js';
-import { locateScenario } from '../../io/bundled-paths.js';
-import { isFile } from '../../io/files.js';
-import { readText } from '../../io/text-file.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { LARGEST_FILE, tooLarge } from '../../core/scenario/text/yaml-limits.ts';
+import { locateScenario } from '../../io/bundled-paths.ts';
+import { isFile } from '../../io/files.ts';
+import { readText } from '../../io/text-file.ts';
 
 /** The limit counts characters, and no encoding needs more bytes than this for one. */
 const MOST_BYTES_PER_CHARACTER = 3;

@@ -1,19 +1,19 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { invocation } from '../../core/base/text/commands.js';
-import { visibleLines } from '../../core/base/text/display.js';
-import { INLINE_FILE } from '../../core/base/text/names.js';
-import { plural } from '../../core/base/text/quantities.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { findFiles } from '../../io/files.js';
-import { quoted } from '../../report/reproduce.js';
-import type { CommonOptions } from '../options.js';
-import { withMigratedRegression } from '../store/formats/stored-scenario.js';
-import type { Changes, ScenarioSource, Subject } from '../workers/jobs/subject.js';
-import { applyFilter, type Filter } from './filter.js';
-import { isUserCode, namesExecutables, readSources } from './load.js';
-import { loadWithPeriods } from './load-with-periods.js';
+import { invocation } from '../../core/base/text/commands.ts';
+import { visibleLines } from '../../core/base/text/display.ts';
+import { INLINE_FILE } from '../../core/base/text/names.ts';
+import { plural } from '../../core/base/text/quantities.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { findFiles } from '../../io/files.ts';
+import { quoted } from '../../report/reproduce.ts';
+import type { CommonOptions } from '../options.ts';
+import { withMigratedRegression } from '../store/formats/stored-scenario.ts';
+import type { Changes, ScenarioSource, Subject } from '../workers/jobs/subject.ts';
+import { applyFilter, type Filter } from './filter.ts';
+import { isUserCode, namesExecutables, readSources } from './load.ts';
+import { loadWithPeriods } from './load-with-periods.ts';
 
 /** A scenario given as YAML text. Protocol files and programs are found relative to `file`, which need not exist. */
 export interface InlineScenario {

@@ -4,9 +4,9 @@ import module, { type LoadHookSync, type ResolveHookSync } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TransformFailure } from 'esbuild';
-import { loadEsbuild } from '../../io/build-tools.js';
-import { isFile } from '../../io/files.js';
-import { importedFile } from '../../io/imports.js';
+import { loadEsbuild } from '../../io/build-tools.ts';
+import { isFile } from '../../io/files.ts';
+import { importedFile } from '../../io/imports.ts';
 
 /** Matches the URL of a user's TypeScript file. */
 const TYPESCRIPT = /^file:(?!.*\/node_modules\/)[^?]*\.m?ts(\?|$)/;

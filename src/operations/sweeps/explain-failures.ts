@@ -1,14 +1,14 @@
-import { isSameIfUnmasked, withoutSecrets } from '../../core/base/text/secrets.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { withoutHome } from '../../io/home.js';
-import type { FailureDetail } from '../../report/index.js';
-import { labelOf } from '../../report/label.js';
-import { type Explanation, failureOf } from '../workers/jobs/explain/failure.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import { basicJobs } from '../workers/pool/jobs.js';
-import { WorkerPool, withPool } from '../workers/pool/pool.js';
-import { runInThread } from '../workers/pool/run-job.js';
-import { Stop } from '../workers/pool/stop.js';
+import { isSameIfUnmasked, withoutSecrets } from '../../core/base/text/secrets.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { withoutHome } from '../../io/home.ts';
+import type { FailureDetail } from '../../report/index.ts';
+import { labelOf } from '../../report/label.ts';
+import { type Explanation, failureOf } from '../workers/jobs/explain/failure.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import { basicJobs } from '../workers/pool/jobs.ts';
+import { WorkerPool, withPool } from '../workers/pool/pool.ts';
+import { runInThread } from '../workers/pool/run-job.ts';
+import { Stop } from '../workers/pool/stop.ts';
 
 export interface ExplainPlan {
   /** The loaded scenarios, which must include the scenario of every result. */

@@ -1,20 +1,20 @@
 // Answers a scenario's `find` with a series of ordinary sweeps.
 
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { Sweep } from '../../core/runner/sweep/sweep.js';
-import { nextValue } from '../../core/runner/threshold/search.js';
-import type { Threshold } from '../../core/runner/threshold/threshold.js';
-import { shownTrial, type Trial, thresholdOf, trialOf } from '../../core/runner/threshold/trials.js';
-import { settingText } from '../../core/scenario/fields/search-range.js';
-import type { Scenario, SeedRange } from '../../core/scenario/scenario.js';
-import { countSeeds } from '../../core/scenario/sections/seeds.js';
-import { labelOf } from '../../report/label.js';
-import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.js';
-import { InvalidScenarioError } from '../load/select.js';
-import type { SeedSelection } from '../workers/jobs/seeds/seeds.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import type { SubjectSeeds } from './run-scenarios.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { Sweep } from '../../core/runner/sweep/sweep.ts';
+import { nextValue } from '../../core/runner/threshold/search.ts';
+import type { Threshold } from '../../core/runner/threshold/threshold.ts';
+import { shownTrial, type Trial, thresholdOf, trialOf } from '../../core/runner/threshold/trials.ts';
+import { settingText } from '../../core/scenario/fields/search-range.ts';
+import type { Scenario, SeedRange } from '../../core/scenario/scenario.ts';
+import { countSeeds } from '../../core/scenario/sections/seeds.ts';
+import { labelOf } from '../../report/label.ts';
+import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.ts';
+import { InvalidScenarioError } from '../load/select.ts';
+import type { SeedSelection } from '../workers/jobs/seeds/seeds.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import type { SubjectSeeds } from './run-scenarios.ts';
 
 /** Runs one sweep of a search, and returns null if it was interrupted. */
 export type RunTrial = (sweep: SubjectSeeds, label: string) => Promise<ScenarioResult | null>;

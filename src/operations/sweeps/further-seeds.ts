@@ -1,13 +1,13 @@
-import { version } from '../../core/base/version.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { MemoryStore } from '../../core/runner/sweep/sweep.js';
-import type { SeedRange } from '../../core/scenario/scenario.js';
-import { type JsonObject, reportDocument } from '../../report/reporters/json-report.js';
-import type { Origin } from '../store/formats/identity.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import type { WorkerPool } from '../workers/pool/pool.js';
-import type { Stop } from '../workers/pool/stop.js';
-import { runScenarios } from './run-scenarios.js';
+import { version } from '../../core/base/version.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { MemoryStore } from '../../core/runner/sweep/sweep.ts';
+import type { SeedRange } from '../../core/scenario/scenario.ts';
+import { type JsonObject, reportDocument } from '../../report/reporters/json-report.ts';
+import type { Origin } from '../store/formats/identity.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import type { WorkerPool } from '../workers/pool/pool.ts';
+import type { Stop } from '../workers/pool/stop.ts';
+import { runScenarios } from './run-scenarios.ts';
 
 /**
  * Runs more seeds of the scenario at a position in a report, and returns their JSON report. Returns null if the command
@@ -31,7 +31,7 @@ export function furtherSeeds(
     const { scenario, ranBy } = results[position]!;
     const subject = subjects.find((each) => each.scenario === scenario)!;
     // Shards may have run other code than this machine has.
-    const { protocol } = await (await import('../store/formats/identity.js')).identityOf(subject);
+    const { protocol } = await (await import('../store/formats/identity.ts')).identityOf(subject);
     if (ranBy !== undefined || protocol !== identities?.get(scenario)?.protocol) return null;
     const further = await runScenarios([{ subject, seeds: { ranges: [range], partial: true } }], {
       ...plan,

@@ -1,7 +1,7 @@
-import { millions } from '../../core/base/text/quantities.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { sizeOf } from '../../core/scenario/size.js';
-import { labelOf } from '../../report/label.js';
+import { millions } from '../../core/base/text/quantities.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { sizeOf } from '../../core/scenario/size.ts';
+import { labelOf } from '../../report/label.ts';
 
 /**
  * The memory that one operation occupies in the history, the servers' logs and the checkers until its run has been

@@ -1,7 +1,7 @@
-import { version } from '../../core/base/version.js';
-import type { SecondLook } from '../store/corpus/look-again.js';
-import type { RerunPlan } from '../store/corpus/rerun-plan.js';
-import type { Subject } from '../workers/jobs/subject.js';
+import { version } from '../../core/base/version.ts';
+import type { SecondLook } from '../store/corpus/look-again.ts';
+import type { RerunPlan } from '../store/corpus/rerun-plan.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
 
 export function isOfOtherRelease({ scenario: { savedBy = version } }: Subject): boolean {
   return savedBy !== version;
@@ -9,5 +9,5 @@ export function isOfOtherRelease({ scenario: { savedBy = version } }: Subject): 
 
 /** Looks for the failure of a regression from another release. Returns null for any other scenario. */
 export async function secondLookAt(subject: Subject, plan: RerunPlan): Promise<SecondLook | null> {
-  return isOfOtherRelease(subject) ? (await import('../store/corpus/look-again.js')).lookAgain(subject, plan) : null;
+  return isOfOtherRelease(subject) ? (await import('../store/corpus/look-again.ts')).lookAgain(subject, plan) : null;
 }

@@ -1,5 +1,5 @@
-import type { JobEnd } from '../workers/jobs/job.js';
-import type { SeedOutcome } from '../workers/jobs/seeds/run-one.js';
+import type { JobEnd } from '../workers/jobs/job.ts';
+import type { SeedOutcome } from '../workers/jobs/seeds/run-one.ts';
 
 /** A seed that has no result because its worker died or hung. */
 export interface LostSeed {

@@ -1,20 +1,20 @@
-import type { RunRecord, RunResult } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { Collector, type CollectorPlan, type ScenarioSeeds } from '../workers/jobs/seeds/collector.js';
-import { planReruns } from '../workers/jobs/seeds/rerun-plan.js';
-import type { SeedOutcome } from '../workers/jobs/seeds/run-one.js';
-import { type Batch, SeedQueue } from '../workers/jobs/seeds/seed-queue.js';
-import type { SeedSelection } from '../workers/jobs/seeds/seeds.js';
-import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import { nextTurn } from '../workers/pool/drive.js';
-import { basicJobs } from '../workers/pool/jobs.js';
-import { type WorkerPool, withPool } from '../workers/pool/pool.js';
-import { runInThread } from '../workers/pool/run-job.js';
-import { Stop } from '../workers/pool/stop.js';
-import { needsWorkers } from './needs-workers.js';
-import { type BatchResult, runBatch } from './run-batch.js';
-import { type SeedSource, writtenSeeds } from './seed-source.js';
+import type { RunRecord, RunResult } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { Collector, type CollectorPlan, type ScenarioSeeds } from '../workers/jobs/seeds/collector.ts';
+import { planReruns } from '../workers/jobs/seeds/rerun-plan.ts';
+import type { SeedOutcome } from '../workers/jobs/seeds/run-one.ts';
+import { type Batch, SeedQueue } from '../workers/jobs/seeds/seed-queue.ts';
+import type { SeedSelection } from '../workers/jobs/seeds/seeds.ts';
+import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import { nextTurn } from '../workers/pool/drive.ts';
+import { basicJobs } from '../workers/pool/jobs.ts';
+import { type WorkerPool, withPool } from '../workers/pool/pool.ts';
+import { runInThread } from '../workers/pool/run-job.ts';
+import { Stop } from '../workers/pool/stop.ts';
+import { needsWorkers } from './needs-workers.ts';
+import { type BatchResult, runBatch } from './run-batch.ts';
+import { type SeedSource, writtenSeeds } from './seed-source.ts';
 
 /** One scenario and the seeds to run. */
 export interface SubjectSeeds {

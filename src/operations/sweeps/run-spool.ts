@@ -1,10 +1,10 @@
 import { closeSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { RunResult } from '../../core/runner/result.js';
-import type { RunStore } from '../../core/runner/sweep/sweep.js';
-import { OutputError, writeAll } from '../../io/write-all.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { RunResult } from '../../core/runner/result.ts';
+import type { RunStore } from '../../core/runner/sweep/sweep.ts';
+import { OutputError, writeAll } from '../../io/write-all.ts';
 
 /** Text is buffered up to about this length before it is written. */
 const CHUNK = 1 << 20;

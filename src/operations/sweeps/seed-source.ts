@@ -1,9 +1,9 @@
-import type { JobEnd } from '../workers/jobs/job.js';
-import type { SeedOutcome } from '../workers/jobs/seeds/run-one.js';
-import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.js';
-import type { Subject } from '../workers/jobs/subject.js';
-import { basicJobs } from '../workers/pool/jobs.js';
-import type { WorkerPool } from '../workers/pool/pool.js';
+import type { JobEnd } from '../workers/jobs/job.ts';
+import type { SeedOutcome } from '../workers/jobs/seeds/run-one.ts';
+import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.ts';
+import type { Subject } from '../workers/jobs/subject.ts';
+import { basicJobs } from '../workers/pool/jobs.ts';
+import type { WorkerPool } from '../workers/pool/pool.ts';
 
 export const MAX_BATCH = 16;
 

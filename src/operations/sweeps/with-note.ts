@@ -1,5 +1,5 @@
-import type { Diagnostic, ScenarioResult } from '../../core/runner/result.js';
-import { scenarioVerdict, worstVerdict } from '../../core/verdicts/verdicts.js';
+import type { Diagnostic, ScenarioResult } from '../../core/runner/result.ts';
+import { scenarioVerdict, worstVerdict } from '../../core/verdicts/verdicts.ts';
 
 export function withNote(result: ScenarioResult, note: Diagnostic | undefined): ScenarioResult {
   if (note === undefined) return result;

@@ -1,12 +1,12 @@
-import { isRecord } from '../../core/protocol/check-rules.js';
-import { ProtocolSourceError } from '../../core/protocol/check-source.js';
-import { crashRecovery } from '../../core/protocol/crash-recovery.js';
-import { defineProtocol } from '../../core/protocol/define.js';
-import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../core/protocol/definition.js';
-import { FILES } from '../../core/sim/disk/file-record.js';
-import { checksOfReports } from '../shared/observations/library-programs.js';
-import { AsyncHost } from './async-host.js';
-import type { Launch, Port, Project, TimerName } from './port.js';
+import { isRecord } from '../../core/protocol/check-rules.ts';
+import { ProtocolSourceError } from '../../core/protocol/check-source.ts';
+import { crashRecovery } from '../../core/protocol/crash-recovery.ts';
+import { defineProtocol } from '../../core/protocol/define.ts';
+import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../core/protocol/definition.ts';
+import { FILES } from '../../core/sim/disk/file-record.ts';
+import { checksOfReports } from '../shared/observations/library-programs.ts';
+import { AsyncHost } from './async-host.ts';
+import type { Launch, Port, Project, TimerName } from './port.ts';
 
 /** The fields of a class definition that do not apply to programs. */
 const CLASS_FIELDS = ['node', 'receives', 'timers', 'disk', 'bugs', 'replicatedLog', 'asyncPrograms'] as const;

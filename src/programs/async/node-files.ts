@@ -1,5 +1,5 @@
-import { DescriptorTable } from '../os/descriptors.js';
-import { FileSystem } from '../os/fs/file-system.js';
+import { DescriptorTable } from '../os/descriptors.ts';
+import { FileSystem } from '../os/fs/file-system.ts';
 import {
   baseImage,
   type DirectoryImage,
@@ -8,11 +8,11 @@ import {
   fileImage,
   type Image,
   withImage,
-} from '../os/fs/image.js';
-import type { Inode } from '../os/fs/inodes.js';
-import type { OpenFile, OpenMode } from '../os/fs/open-file.js';
-import type { Storage, Sync } from '../os/fs/storage.js';
-import type { Project } from './port.js';
+} from '../os/fs/image.ts';
+import type { Inode } from '../os/fs/inodes.ts';
+import type { OpenFile, OpenMode } from '../os/fs/open-file.ts';
+import type { Storage, Sync } from '../os/fs/storage.ts';
+import type { Project } from './port.ts';
 
 /** The directory in which programs find the project's files. */
 export const APP = '/app';

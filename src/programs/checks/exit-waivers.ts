@@ -1,9 +1,9 @@
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { FaultEffect, Listener } from '../../core/sim/listening/listener.js';
-import type { Observations } from '../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../core/sim/message.js';
-import type { Simulation } from '../../core/sim/simulation.js';
-import { isRead } from '../../core/workloads/workload.js';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { FaultEffect, Listener } from '../../core/sim/listening/listener.ts';
+import type { Observations } from '../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../core/sim/message.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
+import { isRead } from '../../core/workloads/workload.ts';
 
 export function waivesExits({ faults, nemesis }: Scenario): boolean {
   return [...faults, ...(nemesis?.entries ?? [])].some(({ modifiers }) => modifiers['may-exit'] === true);

@@ -1,13 +1,13 @@
 // A gap is something that a program asked for and that is not simulated. It can have caused a failure only on a node
 // that it could reach.
 
-import type { Violation } from '../../core/checkers/property.js';
-import { NOT_SIMULATED } from '../../core/plugin/check-names.js';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.js';
-import type { NodeDisk } from '../../core/sim/disk/node-disk.js';
-import type { Listener } from '../../core/sim/listening/listener.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { Simulation } from '../../core/sim/simulation.js';
+import type { Violation } from '../../core/checkers/property.ts';
+import { NOT_SIMULATED } from '../../core/plugin/check-names.ts';
+import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { NodeDisk } from '../../core/sim/disk/node-disk.ts';
+import type { Listener } from '../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
 
 /** Describes the first gap that a program on one of these nodes has met, or returns null. */
 export function gapIn(simulation: Simulation, nodes: readonly NodeId[] = simulation.servers): string | null {

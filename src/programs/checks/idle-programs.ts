@@ -1,7 +1,7 @@
-import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from '../../core/scenario/periods/idle-run.js';
-import { TIMEOUT, type Timer } from '../../core/sim/events/event.js';
-import type { Microseconds, NodeId } from '../../core/sim/message.js';
-import { SHORTEST_TIMEOUT_US, startTimerName } from '../shared/early-start.js';
+import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from '../../core/scenario/periods/idle-run.ts';
+import { TIMEOUT, type Timer } from '../../core/sim/events/event.ts';
+import type { Microseconds, NodeId } from '../../core/sim/message.ts';
+import { SHORTEST_TIMEOUT_US, startTimerName } from '../shared/early-start.ts';
 
 /** A timer of a program's start, and the timers with the same delay that have followed it, each after the other's expiry. */
 interface Series {

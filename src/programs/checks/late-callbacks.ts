@@ -1,8 +1,8 @@
 // Waits for the timeouts and responses of finished tests. A callback is awaited only once, so that loops may go on.
 
-import type { Microseconds, NodeId } from '../../core/sim/message.js';
-import type { AwaitedResponse } from '../../core/sim/process/programs.js';
-import type { Simulation } from '../../core/sim/simulation.js';
+import type { Microseconds, NodeId } from '../../core/sim/message.ts';
+import type { AwaitedResponse } from '../../core/sim/process/programs.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
 
 /** `fetch` gives up after five minutes, and only then shows whether anything was waiting for its response. */
 export const USUAL_TIMEOUT_US = 301_000_000;

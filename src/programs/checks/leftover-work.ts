@@ -1,23 +1,23 @@
 // A program that awaits nothing may still have callbacks to run, and they may have assertions.
 
-import { instant } from '../../core/base/text/quantities.js';
-import { TESTS } from '../../core/plugin/check-names.js';
-import type { ExtraTime } from '../../core/runner/extra-time/extra-time.js';
-import type { Wait } from '../../core/runner/extra-time/goal.js';
-import type { ProgramEnd } from '../../core/runner/run-result.js';
-import { idleFact, type SeedFact } from '../../core/runner/verdict/seed-facts.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { hashText } from '../../core/sim/hash.js';
-import type { Listener } from '../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../core/sim/message.js';
-import type { Simulation } from '../../core/sim/simulation.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { TESTS } from '../../core/plugin/check-names.ts';
+import type { ExtraTime } from '../../core/runner/extra-time/extra-time.ts';
+import type { Wait } from '../../core/runner/extra-time/goal.ts';
+import type { ProgramEnd } from '../../core/runner/run-result.ts';
+import { idleFact, type SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { hashText } from '../../core/sim/hash.ts';
+import type { Listener } from '../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../core/sim/message.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
 import {
   callbackKeyOf,
   LateCallbacks,
   type Pending,
   type PendingResponse,
   USUAL_TIMEOUT_US,
-} from './late-callbacks.js';
+} from './late-callbacks.ts';
 
 /** Intervals that send nothing for this long are not polling, and sockets that receive nothing are idle. */
 const QUIET_US = 10_000_000;

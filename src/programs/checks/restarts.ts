@@ -1,10 +1,10 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
 
-import { instant } from '../../core/base/text/quantities.js';
-import type { ExtraTime } from '../../core/runner/extra-time/extra-time.js';
-import type { Wait } from '../../core/runner/extra-time/goal.js';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.js';
-import type { LastFailure } from '../../core/sim/process/service-manager.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { ExtraTime } from '../../core/runner/extra-time/extra-time.ts';
+import type { Wait } from '../../core/runner/extra-time/goal.ts';
+import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { LastFailure } from '../../core/sim/process/service-manager.ts';
 
 /** A program has recovered once it has run this many times as long as the process that failed. */
 const LIFETIMES = 2;

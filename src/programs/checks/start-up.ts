@@ -1,19 +1,19 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import { virtualSeconds } from '../../core/base/text/quantities.js';
-import type { RunawayGuard } from '../../core/runner/checks/runaway-guard.js';
-import type { ObservedRun } from '../../core/runner/observed-run.js';
-import type { StartUpPhase } from '../../core/runner/plugin.js';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.js';
-import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { Listener } from '../../core/sim/listening/listener.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { NodePlan } from '../../core/sim/node-plan.js';
-import type { Simulation } from '../../core/sim/simulation.js';
-import { awaitedBy, SETTLE } from '../scenario/roles.js';
-import { READY } from '../servers/options.js';
-import { gapIn } from './gaps.js';
+import { virtualSeconds } from '../../core/base/text/quantities.ts';
+import type { RunawayGuard } from '../../core/runner/checks/runaway-guard.ts';
+import type { ObservedRun } from '../../core/runner/observed-run.ts';
+import type { StartUpPhase } from '../../core/runner/plugin.ts';
+import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Listener } from '../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { NodePlan } from '../../core/sim/node-plan.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
+import { awaitedBy, SETTLE } from '../scenario/roles.ts';
+import { READY } from '../servers/options.ts';
+import { gapIn } from './gaps.ts';
 
 /** The property name under which a seed whose start-up does not end is inconclusive. */
 export const START_UP = 'start-up';

@@ -1,12 +1,12 @@
-import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
-import { TESTS } from '../../core/plugin/check-names.js';
-import { whyUnfinished } from '../../core/runner/checks/unfinished-test.js';
-import type { RunContext } from '../../core/runner/plugin.js';
-import type { ProgramEnd, RunResult } from '../../core/runner/run-result.js';
-import { gapIn } from './gaps.js';
-import { LeftoverWork } from './leftover-work.js';
-import { incompleteRun, START_UP } from './start-up.js';
-import { isReplacedByPeer, LateFaults, programEnds, ReportingNodes, reportSilentSdks } from './tests.js';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
+import { TESTS } from '../../core/plugin/check-names.ts';
+import { whyUnfinished } from '../../core/runner/checks/unfinished-test.ts';
+import type { RunContext } from '../../core/runner/plugin.ts';
+import type { ProgramEnd, RunResult } from '../../core/runner/run-result.ts';
+import { gapIn } from './gaps.ts';
+import { LeftoverWork } from './leftover-work.ts';
+import { incompleteRun, START_UP } from './start-up.ts';
+import { isReplacedByPeer, LateFaults, programEnds, ReportingNodes, reportSilentSdks } from './tests.ts';
 
 /** Checks that the programs of one run have started, and that its tests have finished. */
 export class TestWatch {

@@ -1,18 +1,18 @@
 // A seed passes only if its tests finished. Plugins say how far each program has got, and this file decides what follows.
 
-import type { Episode } from '../../core/faults/episode.js';
-import type { FaultWatcher } from '../../core/faults/injector.js';
-import { faultOf } from '../../core/faults/traits.js';
-import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
-import type { FaultEpisode, ProgramEnd } from '../../core/runner/run-result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { Listener } from '../../core/sim/listening/listener.js';
-import type { Observation } from '../../core/sim/listening/observation.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { Program } from '../../core/sim/process/programs.js';
-import type { Simulation } from '../../core/sim/simulation.js';
-import { assertions } from '../servers/events/assertions.js';
-import { GROUP_ROLE, isReported } from '../shared/observations/kinds.js';
+import type { Episode } from '../../core/faults/episode.ts';
+import type { FaultWatcher } from '../../core/faults/injector.ts';
+import { faultOf } from '../../core/faults/traits.ts';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
+import type { FaultEpisode, ProgramEnd } from '../../core/runner/run-result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Listener } from '../../core/sim/listening/listener.ts';
+import type { Observation } from '../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { Program } from '../../core/sim/process/programs.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
+import { assertions } from '../servers/events/assertions.ts';
+import { GROUP_ROLE, isReported } from '../shared/observations/kinds.ts';
 
 const MOST_FRAMES = 4;
 

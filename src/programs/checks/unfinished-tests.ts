@@ -1,17 +1,17 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
-import { instant } from '../../core/base/text/quantities.js';
-import { TESTS } from '../../core/plugin/check-names.js';
-import type { ExtraTime } from '../../core/runner/extra-time/extra-time.js';
-import { type Condition, continueUntil } from '../../core/runner/extra-time/goal.js';
-import { continuedUntil, explanationOf, waiverOf } from '../../core/runner/extra-time/stop-wording.js';
-import { LEAST_HORIZON_US } from '../../core/runner/extra-time/time-limits.js';
-import type { Answer } from '../../core/runner/liveness/ledger.js';
-import { promisedObligation, type Stop } from '../../core/runner/liveness/obligation.js';
-import type { ProgramEnd } from '../../core/runner/run-result.js';
-import type { Interruptible } from '../../core/runner/turns.js';
-import type { NodeId } from '../../core/sim/message.js';
-import { hasFinished, placeOf } from './tests.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { TESTS } from '../../core/plugin/check-names.ts';
+import type { ExtraTime } from '../../core/runner/extra-time/extra-time.ts';
+import { type Condition, continueUntil } from '../../core/runner/extra-time/goal.ts';
+import { continuedUntil, explanationOf, waiverOf } from '../../core/runner/extra-time/stop-wording.ts';
+import { LEAST_HORIZON_US } from '../../core/runner/extra-time/time-limits.ts';
+import type { Answer } from '../../core/runner/liveness/ledger.ts';
+import { promisedObligation, type Stop } from '../../core/runner/liveness/obligation.ts';
+import type { ProgramEnd } from '../../core/runner/run-result.ts';
+import type { Interruptible } from '../../core/runner/turns.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import { hasFinished, placeOf } from './tests.ts';
 
 /** Waits for the tests that had not finished when the run ended. */
 export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {

@@ -1,12 +1,12 @@
-import { converged } from '../../core/checkers/liveness/converged.js';
-import { stateMachineSafety } from '../../core/checkers/state-machine-safety.js';
-import type { ReportedFact } from '../../core/runner/checks/check-log.js';
-import type { PropertyChecker } from '../../core/runner/checks/property-checker.js';
-import type { Listener } from '../../core/sim/listening/listener.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { World } from '../../core/sim/world.js';
-import type { AtIndex } from '../../core/workloads/reported/applied-indexes.js';
-import { isReported, SNAPSHOT } from '../shared/observations/kinds.js';
+import { converged } from '../../core/checkers/liveness/converged.ts';
+import { stateMachineSafety } from '../../core/checkers/state-machine-safety.ts';
+import type { ReportedFact } from '../../core/runner/checks/check-log.ts';
+import type { PropertyChecker } from '../../core/runner/checks/property-checker.ts';
+import type { Listener } from '../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { World } from '../../core/sim/world.ts';
+import type { AtIndex } from '../../core/workloads/reported/applied-indexes.ts';
+import { isReported, SNAPSHOT } from '../shared/observations/kinds.ts';
 
 /** Two indexes that one process has reported in a row. */
 interface Jump {

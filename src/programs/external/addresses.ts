@@ -1,6 +1,6 @@
-import type { NodeId } from '../../core/sim/message.js';
-import type { Host } from '../../core/sim/node.js';
-import { services } from './services/services.js';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { Host } from '../../core/sim/node.ts';
+import { services } from './services/services.ts';
 
 /** Translates between node IDs and the names in the `src` and `dest` fields of Maelstrom messages. */
 export class Addresses {

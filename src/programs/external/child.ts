@@ -1,4 +1,4 @@
-import { ProgramError } from '../shared/errors.js';
+import { ProgramError } from '../shared/errors.ts';
 
 /** An external process that exchanges lines of text with the simulation. */
 export interface Child {

@@ -1,4 +1,4 @@
-import { type Topology, topologies } from './topologies.js';
+import { type Topology, topologies } from './topologies.ts';
 
 /** The settings that adapt a scenario to what a program assumes about Maelstrom. */
 export interface Conventions {

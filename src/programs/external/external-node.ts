@@ -1,22 +1,22 @@
-import { seconds } from '../../core/base/text/quantities.js';
-import type { Request } from '../../core/models/client.js';
-import { parseExact, stringifyExact } from '../../core/models/exact-json.js';
-import { isRecord } from '../../core/models/json.js';
-import type { Json, Model } from '../../core/models/model.js';
-import type { Reconfigure } from '../../core/sim/membership.js';
-import type { Message, Microseconds, NodeId } from '../../core/sim/message.js';
-import { type Host, Node } from '../../core/sim/node.js';
-import type { Status } from '../../core/sim/world.js';
-import { ProgramError } from '../shared/errors.js';
-import { ObservationReporter } from '../shared/observations/reporter.js';
-import { Addresses } from './addresses.js';
-import type { Child, Launch, Time } from './child.js';
-import type { Conventions } from './conventions.js';
-import { HANDSHAKE_TIMEOUT_US, Handshake, INIT_CLIENT } from './handshake.js';
-import { appliedEntry, configuration, reconfigureBody } from './replication.js';
-import { Requests } from './requests.js';
-import { services } from './services/services.js';
-import type { Body, Passed } from './words.js';
+import { seconds } from '../../core/base/text/quantities.ts';
+import type { Request } from '../../core/models/client.ts';
+import { parseExact, stringifyExact } from '../../core/models/exact-json.ts';
+import { isRecord } from '../../core/models/json.ts';
+import type { Json, Model } from '../../core/models/model.ts';
+import type { Reconfigure } from '../../core/sim/membership.ts';
+import type { Message, Microseconds, NodeId } from '../../core/sim/message.ts';
+import { type Host, Node } from '../../core/sim/node.ts';
+import type { Status } from '../../core/sim/world.ts';
+import { ProgramError } from '../shared/errors.ts';
+import { ObservationReporter } from '../shared/observations/reporter.ts';
+import { Addresses } from './addresses.ts';
+import type { Child, Launch, Time } from './child.ts';
+import type { Conventions } from './conventions.ts';
+import { HANDSHAKE_TIMEOUT_US, Handshake, INIT_CLIENT } from './handshake.ts';
+import { appliedEntry, configuration, reconfigureBody } from './replication.ts';
+import { Requests } from './requests.ts';
+import { services } from './services/services.ts';
+import type { Body, Passed } from './words.ts';
 
 /** The scenario's settings for the programs. */
 export interface ProgramOptions extends Conventions {

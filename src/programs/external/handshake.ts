@@ -1,6 +1,6 @@
-import { ProgramError } from '../shared/errors.js';
-import { type Topology, topologyOf } from './topologies.js';
-import type { Body } from './words.js';
+import { ProgramError } from '../shared/errors.ts';
+import { type Topology, topologyOf } from './topologies.ts';
+import type { Body } from './words.ts';
 
 /** The sender of `init` and `topology`. No scenario has a client with this name. */
 export const INIT_CLIENT = 'c0';

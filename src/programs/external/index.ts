@@ -1,14 +1,14 @@
-import { progress } from '../../core/checkers/liveness/progress.js';
-import { crashRecovery } from '../../core/protocol/crash-recovery.js';
-import { defineProtocol } from '../../core/protocol/define.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { Reconfigure } from '../../core/sim/membership.js';
-import { checksOfReports } from '../shared/observations/library-programs.js';
-import { type Launch, startsNone } from './child.js';
-import { conventionOptions } from './conventions.js';
-import { ExternalNode } from './external-node.js';
-import { Requests } from './requests.js';
-import { services } from './services/services.js';
+import { progress } from '../../core/checkers/liveness/progress.ts';
+import { crashRecovery } from '../../core/protocol/crash-recovery.ts';
+import { defineProtocol } from '../../core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { Reconfigure } from '../../core/sim/membership.ts';
+import { checksOfReports } from '../shared/observations/library-programs.ts';
+import { type Launch, startsNone } from './child.ts';
+import { conventionOptions } from './conventions.ts';
+import { ExternalNode } from './external-node.ts';
+import { Requests } from './requests.ts';
+import { services } from './services/services.ts';
 
 /**
  * Defines the protocol whose nodes are external programs. The caller provides the function that starts the programs.

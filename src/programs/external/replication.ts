@@ -1,10 +1,10 @@
-import { canonicalText } from '../../core/models/json.js';
-import type { Json } from '../../core/models/model.js';
-import type { Observation } from '../../core/sim/listening/observation.js';
-import type { Reconfigure } from '../../core/sim/membership.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { Addresses } from './addresses.js';
-import type { Body } from './words.js';
+import { canonicalText } from '../../core/models/json.ts';
+import type { Json } from '../../core/models/model.ts';
+import type { Observation } from '../../core/sim/listening/observation.ts';
+import type { Reconfigure } from '../../core/sim/membership.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { Addresses } from './addresses.ts';
+import type { Body } from './words.ts';
 
 // The extensions of Maelstrom's protocol for replicated state machines: applied entries and membership changes.
 

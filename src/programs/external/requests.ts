@@ -1,10 +1,10 @@
-import type { Reply, Request, Result } from '../../core/models/client.js';
-import type { Model } from '../../core/models/model.js';
-import type { Message } from '../../core/sim/message.js';
-import { ProgramError } from '../shared/errors.js';
-import type { Conventions } from './conventions.js';
-import { KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './services/values.js';
-import { type Body, Language } from './words.js';
+import type { Reply, Request, Result } from '../../core/models/client.ts';
+import type { Model } from '../../core/models/model.ts';
+import type { Message } from '../../core/sim/message.ts';
+import { ProgramError } from '../shared/errors.ts';
+import type { Conventions } from './conventions.ts';
+import { KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './services/values.ts';
+import { type Body, Language } from './words.ts';
 
 /** The last decimal digit of a message ID is the index of the operation in its workload. */
 const KINDS = 10;

@@ -1,6 +1,6 @@
-import type { Model, Operation } from '../../core/models/model.js';
-import type { Message } from '../../core/sim/message.js';
-import type { Conventions } from './conventions.js';
+import type { Model, Operation } from '../../core/models/model.ts';
+import type { Message } from '../../core/sim/message.ts';
+import type { Conventions } from './conventions.ts';
 
 /** The body of a Maelstrom message. */
 export interface Body {

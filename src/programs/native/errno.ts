@@ -1,4 +1,4 @@
-import { SystemError } from '../os/errno.js';
+import { SystemError } from '../os/errno.ts';
 
 /** The error numbers of Linux, negated as system calls return them. */
 export const E = {

@@ -1,10 +1,10 @@
-import { textOf } from '../os/data.js';
-import { PAGE_BYTES } from '../os/fs/image.js';
-import * as C from './abi/constants.js';
-import type { Fields, Struct, Values } from './abi/struct.js';
-import { E, reject } from './errno.js';
-import { LIMITS } from './limits.js';
-import type { TracedThread } from './tracer.js';
+import { textOf } from '../os/data.ts';
+import { PAGE_BYTES } from '../os/fs/image.ts';
+import * as C from './abi/constants.ts';
+import type { Fields, Struct, Values } from './abi/struct.ts';
+import { E, reject } from './errno.ts';
+import { LIMITS } from './limits.ts';
+import type { TracedThread } from './tracer.ts';
 
 export const EMPTY: Uint8Array = new Uint8Array(0);
 export const INT_BYTES = 4;

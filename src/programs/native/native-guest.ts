@@ -1,33 +1,33 @@
 /** Runs an unmodified Linux program, with all its threads and child processes, as the server of a node. */
 
-import type { Microseconds } from '../../core/sim/message.js';
-import type { CoreDump, Wait } from '../../core/sim/process/programs.js';
-import { textOf } from '../os/data.js';
-import { LimitExceeded } from '../os/errno.js';
-import { type DirectoryImage, directoryImage } from '../os/fs/image.js';
-import type { Storage } from '../os/fs/storage.js';
-import type { Guest, GuestContext, ProcessRequest, ServerProgram } from '../servers/guest.js';
-import { GuestExit, NotSimulatedError } from '../shared/errors.js';
-import type { Gaps } from '../shared/gaps.js';
-import * as C from './abi/constants.js';
-import { exitCodeOf, fatalSignalOf } from './abi/wait-status.js';
-import { launch, threadNameOf } from './calls/exec.js';
-import { handlerOf } from './calls/table.js';
-import { Description } from './descriptions/description.js';
-import { attempt, E } from './errno.js';
-import { HOME } from './files/paths.js';
-import { Device } from './files/special-files.js';
-import type { Survived } from './kernel/gaps.js';
-import { Kernel } from './kernel/kernel.js';
-import { NEVER } from './kernel/scheduler.js';
-import { Segments } from './kernel/segments.js';
-import { continueAfterStop } from './kernel/signals.js';
-import type { Process, Thread } from './kernel/tasks.js';
-import { BOOT_NS } from './kernel/time.js';
-import { INIT_ID, LIMITS } from './limits.js';
-import { callOf, framesAtFailure, placeInWords, waitsOf } from './stacks.js';
-import { TapedTracer } from './taped-tracer.js';
-import type { Software, Tracer } from './tracer.js';
+import type { Microseconds } from '../../core/sim/message.ts';
+import type { CoreDump, Wait } from '../../core/sim/process/programs.ts';
+import { textOf } from '../os/data.ts';
+import { LimitExceeded } from '../os/errno.ts';
+import { type DirectoryImage, directoryImage } from '../os/fs/image.ts';
+import type { Storage } from '../os/fs/storage.ts';
+import type { Guest, GuestContext, ProcessRequest, ServerProgram } from '../servers/guest.ts';
+import { GuestExit, NotSimulatedError } from '../shared/errors.ts';
+import type { Gaps } from '../shared/gaps.ts';
+import * as C from './abi/constants.ts';
+import { exitCodeOf, fatalSignalOf } from './abi/wait-status.ts';
+import { launch, threadNameOf } from './calls/exec.ts';
+import { handlerOf } from './calls/table.ts';
+import { Description } from './descriptions/description.ts';
+import { attempt, E } from './errno.ts';
+import { HOME } from './files/paths.ts';
+import { Device } from './files/special-files.ts';
+import type { Survived } from './kernel/gaps.ts';
+import { Kernel } from './kernel/kernel.ts';
+import { NEVER } from './kernel/scheduler.ts';
+import { Segments } from './kernel/segments.ts';
+import { continueAfterStop } from './kernel/signals.ts';
+import type { Process, Thread } from './kernel/tasks.ts';
+import { BOOT_NS } from './kernel/time.ts';
+import { INIT_ID, LIMITS } from './limits.ts';
+import { callOf, framesAtFailure, placeInWords, waitsOf } from './stacks.ts';
+import { TapedTracer } from './taped-tracer.ts';
+import type { Software, Tracer } from './tracer.ts';
 
 /** A program on the real machine, and the means to run it. */
 export interface NativeProgram {

@@ -3,14 +3,14 @@
  * those runtimes print their own stacks. They do so in a fork of the process, whose system calls have no effect.
  */
 
-import type { Wait } from '../../core/sim/process/programs.js';
-import { LimitExceeded } from '../os/errno.js';
-import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
-import * as C from './abi/constants.js';
-import { nameOfCall } from './calls/table.js';
-import { infoOf } from './kernel/signals.js';
-import type { Thread } from './kernel/tasks.js';
-import { type Delivery, type NativeFrame, STOP, type TracedThread } from './tracer.js';
+import type { Wait } from '../../core/sim/process/programs.ts';
+import { LimitExceeded } from '../os/errno.ts';
+import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.ts';
+import * as C from './abi/constants.ts';
+import { nameOfCall } from './calls/table.ts';
+import { infoOf } from './kernel/signals.ts';
+import type { Thread } from './kernel/tasks.ts';
+import { type Delivery, type NativeFrame, STOP, type TracedThread } from './tracer.ts';
 
 /** The calls whose first argument is a descriptor. */
 const WAITS_ON_DESCRIPTOR = /^(p?read|p?write|accept|connect|send|recv|epoll_p?wait|f(data)?sync|flock|fcntl)/;

@@ -1,10 +1,10 @@
 /** A tracer that passes every request through a tape. While the tape is played, nothing reaches the real machine. */
 
-import type { CoreDump } from '../../core/sim/process/programs.js';
-import type { Tape } from '../../core/sim/process/tape.js';
-import * as C from './abi/constants.js';
-import { SharedRanges } from './files/shared-ranges.js';
-import { viewOf } from './memory.js';
+import type { CoreDump } from '../../core/sim/process/programs.ts';
+import type { Tape } from '../../core/sim/process/tape.ts';
+import * as C from './abi/constants.ts';
+import { SharedRanges } from './files/shared-ranges.ts';
+import { viewOf } from './memory.ts';
 import type {
   Delivery,
   Launch,
@@ -14,7 +14,7 @@ import type {
   SharedClock,
   TracedThread,
   Tracer,
-} from './tracer.js';
+} from './tracer.ts';
 
 export class TapedTracer implements Tracer {
   readonly tape: Tape;

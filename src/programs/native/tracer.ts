@@ -3,8 +3,8 @@
  * interface is plain data, and paths and arguments are strings with one character per byte.
  */
 
-import type { CoreDump } from '../../core/sim/process/programs.js';
-import type { SharedRanges } from './files/shared-ranges.js';
+import type { CoreDump } from '../../core/sim/process/programs.ts';
+import type { SharedRanges } from './files/shared-ranges.ts';
 
 /** Why a thread has stopped. A positive number is the signal of a fault, such as SIGSEGV. */
 export const STOP = {

@@ -1,4 +1,4 @@
-import { fail } from './errno.js';
+import { fail } from './errno.ts';
 
 /** An open file, socket, pipe or event. Several descriptors, also in different processes, can refer to one. */
 export interface Description {

@@ -1,9 +1,9 @@
-import type { Message, Microseconds, NodeId } from '../../core/sim/message.js';
-import type { Host } from '../../core/sim/node.js';
-import type { OperatingSystem, SystemTimer } from '../../core/sim/process/operating-system.js';
-import { Storage, type StorageOptions } from './fs/storage.js';
-import { LingeringConnections } from './net/lingering.js';
-import { isSegment, NetStack } from './net/stack.js';
+import type { Message, Microseconds, NodeId } from '../../core/sim/message.ts';
+import type { Host } from '../../core/sim/node.ts';
+import type { OperatingSystem, SystemTimer } from '../../core/sim/process/operating-system.ts';
+import { Storage, type StorageOptions } from './fs/storage.ts';
+import { LingeringConnections } from './net/lingering.ts';
+import { isSegment, NetStack } from './net/stack.ts';
 
 /**
  * The dates on which runs start, in microseconds since 1970. A scenario that has a Go or native program starts on

@@ -1,16 +1,16 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { Plugin } from '../../core/runner/plugin.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { serverPlans } from '../../core/scenario/server-plans.js';
-import type { NodePlan } from '../../core/sim/node-plan.js';
-import { IdlePrograms } from '../checks/idle-programs.js';
-import { AsyncRun } from '../checks/program-run.js';
-import { startPlanOf } from '../checks/start-up.js';
-import { readAsyncPrograms } from '../scenario/async-programs.js';
-import { namesAsyncPrograms } from '../scenario/named-programs.js';
-import { readTests } from '../scenario/roles.js';
-import { ASYNC_PROGRAMS } from '../shared/capabilities.js';
-import { forAllPrograms } from './common.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { Plugin } from '../../core/runner/plugin.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { serverPlans } from '../../core/scenario/server-plans.ts';
+import type { NodePlan } from '../../core/sim/node-plan.ts';
+import { IdlePrograms } from '../checks/idle-programs.ts';
+import { AsyncRun } from '../checks/program-run.ts';
+import { startPlanOf } from '../checks/start-up.ts';
+import { readAsyncPrograms } from '../scenario/async-programs.ts';
+import { namesAsyncPrograms } from '../scenario/named-programs.ts';
+import { readTests } from '../scenario/roles.ts';
+import { ASYNC_PROGRAMS } from '../shared/capabilities.ts';
+import { forAllPrograms } from './common.ts';
 
 /** The plugin of `protocol: { main }` and of `defineAsync`. */
 export const asyncPlugin: Plugin = {

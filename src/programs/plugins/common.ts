@@ -1,11 +1,11 @@
 // What the plugins of several kinds of program have in common.
-import type { Plugin } from '../../core/runner/plugin.js';
-import type { Programs } from '../../core/scenario/registry.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { ProgramRun } from '../checks/program-run.js';
-import { linesForMetric } from '../shared/observations/kinds.js';
-import { supportFrom } from '../systems/support.js';
-import { Conversations } from '../wire/conversations.js';
+import type { Plugin } from '../../core/runner/plugin.ts';
+import type { Programs } from '../../core/scenario/registry.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { ProgramRun } from '../checks/program-run.ts';
+import { linesForMetric } from '../shared/observations/kinds.ts';
+import { supportFrom } from '../systems/support.ts';
+import { Conversations } from '../wire/conversations.ts';
 
 export const forAllPrograms = {
   createRun: (context) => new ProgramRun(context),

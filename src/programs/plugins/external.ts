@@ -1,7 +1,7 @@
-import type { Plugin } from '../../core/runner/plugin.js';
-import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.js';
-import { EXTERNAL_PROGRAMS } from '../shared/capabilities.js';
-import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';
+import type { Plugin } from '../../core/runner/plugin.ts';
+import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.ts';
+import { EXTERNAL_PROGRAMS } from '../shared/capabilities.ts';
+import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.ts';
 
 /** The plugin of `speaks: maelstrom`. It also reports a `speaks` that is missing or unknown. */
 export const externalPlugin: Plugin = {

@@ -1,10 +1,10 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { Plugin } from '../../core/runner/plugin.js';
-import { withSelectedPlugin } from '../../core/scenario/plugin-loader.js';
-import type { Registry } from '../../core/scenario/registry.js';
-import { asyncPlugin } from './async.js';
-import { externalPlugin } from './external.js';
-import { serverPlugin } from './server.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { Plugin } from '../../core/runner/plugin.ts';
+import { withSelectedPlugin } from '../../core/scenario/plugin-loader.ts';
+import type { Registry } from '../../core/scenario/registry.ts';
+import { asyncPlugin } from './async.ts';
+import { externalPlugin } from './external.ts';
+import { serverPlugin } from './server.ts';
 
 /** The first plugin that accepts a section `protocol` or a definition gets it. */
 const plugins: readonly Plugin[] = [asyncPlugin, serverPlugin, externalPlugin];

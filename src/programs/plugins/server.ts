@@ -1,17 +1,17 @@
-import { withPlugin } from '../../core/plugin/capabilities-of.js';
-import type { Plugin } from '../../core/runner/plugin.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
-import { type MapTree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { startPlanOf } from '../checks/start-up.js';
-import { CANNOT_START } from '../scenario/commands.js';
-import { namesProgram } from '../scenario/external.js';
-import { readReportingNodes, readServerTests } from '../scenario/roles.js';
-import { readServerOptions, runsNativePrograms } from '../scenario/server-options.js';
-import { readServers } from '../scenario/servers.js';
-import { SERVERS } from '../shared/capabilities.js';
-import { expandSystems } from '../systems/expand.js';
-import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';
+import { withPlugin } from '../../core/plugin/capabilities-of.ts';
+import type { Plugin } from '../../core/runner/plugin.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.ts';
+import { type MapTree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { startPlanOf } from '../checks/start-up.ts';
+import { CANNOT_START } from '../scenario/commands.ts';
+import { namesProgram } from '../scenario/external.ts';
+import { readReportingNodes, readServerTests } from '../scenario/roles.ts';
+import { readServerOptions, runsNativePrograms } from '../scenario/server-options.ts';
+import { readServers } from '../scenario/servers.ts';
+import { SERVERS } from '../shared/capabilities.ts';
+import { expandSystems } from '../systems/expand.ts';
+import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.ts';
 
 const UNCONFINED_NATIVE_PROGRAM =
   'A native program may have executed RDRAND or RDSEED, which splitbrain cannot intercept. ' +

@@ -1,15 +1,15 @@
-import { progress } from '../../core/checkers/liveness/progress.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { ValuesOfShapes } from '../../core/scenario/fields/shape.js';
-import { findWorkload } from '../../core/scenario/registry.js';
-import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { asMap, readGiven } from '../../core/scenario/text/section.js';
-import { dataOf, described, type MapTree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
-import { readFaultModel, readVariables } from './commands.js';
-import { ASYNC_FIELDS } from './fields.js';
-import { readProgramFiles } from './named-programs.js';
+import { progress } from '../../core/checkers/liveness/progress.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { ValuesOfShapes } from '../../core/scenario/fields/shape.ts';
+import { findWorkload } from '../../core/scenario/registry.ts';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { asMap, readGiven } from '../../core/scenario/text/section.ts';
+import { dataOf, described, type MapTree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.ts';
+import { readFaultModel, readVariables } from './commands.ts';
+import { ASYNC_FIELDS } from './fields.ts';
+import { readProgramFiles } from './named-programs.ts';
 
 /** Reads the field `protocol` of a scenario whose programs the caller has bundled as `registry.custom`. */
 export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null {

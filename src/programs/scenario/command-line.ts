@@ -10,8 +10,8 @@ import {
   type Word,
   withUnixLineEnds,
   wordOf,
-} from '../../core/base/text/shell-words.js';
-import { nestingOf } from './shell-blocks.js';
+} from '../../core/base/text/shell-words.ts';
+import { nestingOf } from './shell-blocks.ts';
 
 export interface CommandLine {
   /** The arguments, without their quotes. */

@@ -1,13 +1,13 @@
 /** The fields that all scenarios with external programs share. */
 
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { readWords } from '../../core/scenario/sections/command-words.js';
-import type { Reading } from '../../core/scenario/sections/topology.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { asList, asMap, unknownName } from '../../core/scenario/text/section.js';
-import { described, type Tree, textOf } from '../../core/scenario/text/tree.js';
-import { EVENTS_VARIABLES } from '../servers/events/events-file.js';
-import { type Ambiguity, type CommandLine, parseCommandLine } from './command-line.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { readWords } from '../../core/scenario/sections/command-words.ts';
+import type { Reading } from '../../core/scenario/sections/topology.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { asList, asMap, unknownName } from '../../core/scenario/text/section.ts';
+import { described, type Tree, textOf } from '../../core/scenario/text/tree.ts';
+import { EVENTS_VARIABLES } from '../servers/events/events-file.ts';
+import { type Ambiguity, type CommandLine, parseCommandLine } from './command-line.ts';
 
 export const CANNOT_START = 'only the splitbrain command can start external programs';
 

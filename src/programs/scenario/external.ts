@@ -1,11 +1,11 @@
-import { boundedStorage } from '../../core/checkers/bounded-storage.js';
-import type { GoBuild, ProtocolDefinition } from '../../core/protocol/definition.js';
-import { offering, removing } from '../../core/scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading, Topology } from '../../core/scenario/sections/topology.js';
-import { listed, readGiven, readSection } from '../../core/scenario/text/section.js';
-import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { CANNOT_START, nameOf, readCommand, readFaultModel } from './commands.js';
-import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from './fields.js';
+import { boundedStorage } from '../../core/checkers/bounded-storage.ts';
+import type { GoBuild, ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { offering, removing } from '../../core/scenario/fixes/fix.ts';
+import type { ProtocolChoice, Reading, Topology } from '../../core/scenario/sections/topology.ts';
+import { listed, readGiven, readSection } from '../../core/scenario/text/section.ts';
+import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { CANNOT_START, nameOf, readCommand, readFaultModel } from './commands.ts';
+import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from './fields.ts';
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */
 export function namesProgram(protocol: MapTree): boolean {

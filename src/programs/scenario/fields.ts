@@ -1,6 +1,6 @@
 /** The fields of `protocol` in scenarios whose nodes are programs. */
-import { CONFIG_FIELD, PRESET_FIELDS } from '../../core/scenario/fields/preset.js';
-import type { Shapes } from '../../core/scenario/fields/shape.js';
+import { CONFIG_FIELD, PRESET_FIELDS } from '../../core/scenario/fields/preset.ts';
+import type { Shapes } from '../../core/scenario/fields/shape.ts';
 
 const env = {
   kind: 'special',

@@ -1,11 +1,11 @@
 // Finds the programs that a scenario names, which must be loaded before the scenario can be validated. Every scenario is
 // searched, so this file imports no plugin.
-import type { AsyncPrograms, ProtocolDefinition } from '../../core/protocol/definition.js';
-import { type Override, rootField } from '../../core/scenario/load.js';
-import { Problems } from '../../core/scenario/text/problem.js';
-import { type ScenarioText, textsOf } from '../../core/scenario/text/scenario-text.js';
-import { asMap } from '../../core/scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { type Override, rootField } from '../../core/scenario/load.ts';
+import { Problems } from '../../core/scenario/text/problem.ts';
+import { type ScenarioText, textsOf } from '../../core/scenario/text/scenario-text.ts';
+import { asMap } from '../../core/scenario/text/section.ts';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
 
 const ROLE_NAME = /^[a-z][a-z\d]*([-_][a-z\d]+)*$/;
 const FILE = 'a file such as ./server.ts';

@@ -1,8 +1,8 @@
-import { type Override, protocolField } from '../../core/scenario/load.js';
-import { type ScenarioText, textsOf } from '../../core/scenario/text/scenario-text.js';
-import { type Tree, textOf } from '../../core/scenario/text/tree.js';
-import { FILE_NAMING_FIELDS } from './fields.js';
-import { mayRunPrograms } from './named-programs.js';
+import { type Override, protocolField } from '../../core/scenario/load.ts';
+import { type ScenarioText, textsOf } from '../../core/scenario/text/scenario-text.ts';
+import { type Tree, textOf } from '../../core/scenario/text/tree.ts';
+import { FILE_NAMING_FIELDS } from './fields.ts';
+import { mayRunPrograms } from './named-programs.ts';
 
 /**
  * Returns the command and arguments that start a scenario's nodes, or an empty list if the nodes are not external

@@ -1,11 +1,11 @@
 /** Reads the fields that refer to the roles of programs: `after`, `run.tests` and `clients.from`. */
 
-import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
-import type { ProtocolChoice } from '../../core/scenario/sections/topology.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { unknownName } from '../../core/scenario/text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.ts';
+import type { ProtocolChoice } from '../../core/scenario/sections/topology.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { unknownName } from '../../core/scenario/text/section.ts';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.ts';
 
 /** In `after`, this word stands for the start of the settle phase. */
 export const SETTLE = 'settle';

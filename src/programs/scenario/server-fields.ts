@@ -1,16 +1,16 @@
 /** Reads the fields that can be given for all nodes with `speaks: sockets`, and also for one role. */
 
-import { defaultOf, readLeaf } from '../../core/scenario/fields/leaf.js';
-import type { ValuesOfShapes } from '../../core/scenario/fields/shape.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { asList, asMap, checkKeys, unknownName } from '../../core/scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import type { LogPattern } from '../servers/log-patterns.js';
-import { isAsyncProgram, READY, type ServerOptions } from '../servers/options.js';
-import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../shared/observations/kinds.js';
-import { readVariables } from './commands.js';
-import { LOG_PATTERN_FIELDS, NODE_FIELDS } from './fields.js';
-import type { ServerSupport } from './support.js';
+import { defaultOf, readLeaf } from '../../core/scenario/fields/leaf.ts';
+import type { ValuesOfShapes } from '../../core/scenario/fields/shape.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { asList, asMap, checkKeys, unknownName } from '../../core/scenario/text/section.ts';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import type { LogPattern } from '../servers/log-patterns.ts';
+import { isAsyncProgram, READY, type ServerOptions } from '../servers/options.ts';
+import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../shared/observations/kinds.ts';
+import { readVariables } from './commands.ts';
+import { LOG_PATTERN_FIELDS, NODE_FIELDS } from './fields.ts';
+import type { ServerSupport } from './support.ts';
 
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";

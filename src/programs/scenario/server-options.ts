@@ -1,18 +1,18 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
 
-import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
-import type { Reading, Topology } from '../../core/scenario/sections/topology.js';
-import { flattened } from '../../core/scenario/text/config-files.js';
-import { unknownField } from '../../core/scenario/text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import type { Command, ServerOptions } from '../servers/options.js';
-import { SETTING_PREFIX, VARIABLE_PREFIX } from '../servers/overrides.js';
-import { NodeSettings } from '../systems/node-settings.js';
-import { isDeclaredBy } from '../systems/own-names.js';
-import { readVariables } from './commands.js';
-import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from './fields.js';
-import { optionsOfRole } from './roles.js';
-import { loaderFor, readProgram } from './servers.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.ts';
+import type { Reading, Topology } from '../../core/scenario/sections/topology.ts';
+import { flattened } from '../../core/scenario/text/config-files.ts';
+import { unknownField } from '../../core/scenario/text/section.ts';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import type { Command, ServerOptions } from '../servers/options.ts';
+import { SETTING_PREFIX, VARIABLE_PREFIX } from '../servers/overrides.ts';
+import { NodeSettings } from '../systems/node-settings.ts';
+import { isDeclaredBy } from '../systems/own-names.ts';
+import { readVariables } from './commands.ts';
+import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from './fields.ts';
+import { optionsOfRole } from './roles.ts';
+import { loaderFor, readProgram } from './servers.ts';
 
 const FIELDS = { ...SERVER_FIELDS, ...ROLE_FIELDS, ...SYSTEM_FIELDS };
 

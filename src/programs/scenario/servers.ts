@@ -1,22 +1,22 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
 
-import { electionSafety } from '../../core/checkers/election-safety.js';
-import { areMet } from '../../core/checkers/property.js';
-import { offering, removing } from '../../core/scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { asList, readGiven } from '../../core/scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.js';
-import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.js';
-import { readsAssertions } from '../servers/events/events-file.js';
-import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
-import { clientsOf } from './async-programs.js';
-import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
-import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from './fields.js';
-import { checkRoleNames } from './named-programs.js';
-import { namesIn, readStartOrder, SETTLE } from './roles.js';
-import { groupsOf, observableKinds, readReady, readSettings } from './server-fields.js';
-import type { ServerSupport } from './support.js';
+import { electionSafety } from '../../core/checkers/election-safety.ts';
+import { areMet } from '../../core/checkers/property.ts';
+import { offering, removing } from '../../core/scenario/fixes/fix.ts';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { asList, readGiven } from '../../core/scenario/text/section.ts';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../core/scenario/text/tree.ts';
+import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.ts';
+import { readsAssertions } from '../servers/events/events-file.ts';
+import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.ts';
+import { clientsOf } from './async-programs.ts';
+import { nameOf, readCommand, readFaultModel, type Shell } from './commands.ts';
+import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from './fields.ts';
+import { checkRoleNames } from './named-programs.ts';
+import { namesIn, readStartOrder, SETTLE } from './roles.ts';
+import { groupsOf, observableKinds, readReady, readSettings } from './server-fields.ts';
+import type { ServerSupport } from './support.ts';
 
 /** Checks the programs that commands name. */
 interface Loader extends Shell {

@@ -1,6 +1,6 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { GoTarget, ServerOptions } from '../servers/options.js';
-import type { SystemSupport } from '../systems/support.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { GoTarget, ServerOptions } from '../servers/options.ts';
+import type { SystemSupport } from '../systems/support.ts';
 
 /**
  * The information needed to validate a scenario with `speaks: sockets`. The `problemWith…` methods also load the
@@ -19,7 +19,7 @@ export interface ServerSupport {
 }
 
 // Declaring the field here keeps scenario/ independent of programs/.
-declare module '../../core/scenario/registry.js' {
+declare module '../../core/scenario/registry.ts' {
   interface Programs {
     readonly servers?: ServerSupport;
   }

@@ -1,12 +1,12 @@
 /** Async programs in a scenario with servers: as a role of their own, or as the driver beside a server. */
 
-import { NodeDisk } from '../../core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../core/sim/message.js';
-import type { Host } from '../../core/sim/node.js';
-import type { Status } from '../../core/sim/world.js';
-import { EPOCH_US, type GuestMachine } from '../os/machine.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
-import type { ServerOptions } from './options.js';
+import { NodeDisk } from '../../core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../core/sim/message.ts';
+import type { Host } from '../../core/sim/node.ts';
+import type { Status } from '../../core/sim/world.ts';
+import { EPOCH_US, type GuestMachine } from '../os/machine.ts';
+import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.ts';
+import type { ServerOptions } from './options.ts';
 
 /** The events that a server's node passes on to its driver. Network segments reach the driver through the machine. */
 export interface Driver {

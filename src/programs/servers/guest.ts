@@ -1,14 +1,14 @@
-import type { Microseconds } from '../../core/sim/message.js';
-import type { Host } from '../../core/sim/node.js';
-import type { CoreDump, Wait } from '../../core/sim/process/programs.js';
-import type { RandomStream } from '../../core/sim/random/random.js';
-import type { DirectoryImage } from '../os/fs/image.js';
-import type { GuestMachine } from '../os/machine.js';
-import type { Sockets } from '../os/net/sockets.js';
-import type { GuestExit } from '../shared/errors.js';
-import type { Gaps } from '../shared/gaps.js';
-import type { LogCapture } from '../shared/log-capture.js';
-import type { ServerOptions } from './options.js';
+import type { Microseconds } from '../../core/sim/message.ts';
+import type { Host } from '../../core/sim/node.ts';
+import type { CoreDump, Wait } from '../../core/sim/process/programs.ts';
+import type { RandomStream } from '../../core/sim/random/random.ts';
+import type { DirectoryImage } from '../os/fs/image.ts';
+import type { GuestMachine } from '../os/machine.ts';
+import type { Sockets } from '../os/net/sockets.ts';
+import type { GuestExit } from '../shared/errors.ts';
+import type { Gaps } from '../shared/gaps.ts';
+import type { LogCapture } from '../shared/log-capture.ts';
+import type { ServerOptions } from './options.ts';
 
 /** A running server, with all its threads and child processes. Each host of servers implements this interface. */
 export interface Guest {

@@ -1,14 +1,14 @@
-import { progress } from '../../core/checkers/liveness/progress.js';
-import { crashRecovery } from '../../core/protocol/crash-recovery.js';
-import { defineProtocol } from '../../core/protocol/define.js';
-import type { NodeClass, ProtocolDefinition } from '../../core/protocol/definition.js';
-import { FILES } from '../../core/sim/disk/file-record.js';
-import { reportedLiveness, reportedSafety } from '../shared/observations/properties.js';
-import { assertions } from './events/assertions.js';
-import { isAsyncProgram, type ServerOptions } from './options.js';
-import { SettingsWriter } from './overrides.js';
-import type { Resources } from './resources.js';
-import { ServerNode } from './server-node.js';
+import { progress } from '../../core/checkers/liveness/progress.ts';
+import { crashRecovery } from '../../core/protocol/crash-recovery.ts';
+import { defineProtocol } from '../../core/protocol/define.ts';
+import type { NodeClass, ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { FILES } from '../../core/sim/disk/file-record.ts';
+import { reportedLiveness, reportedSafety } from '../shared/observations/properties.ts';
+import { assertions } from './events/assertions.ts';
+import { isAsyncProgram, type ServerOptions } from './options.ts';
+import { SettingsWriter } from './overrides.ts';
+import type { Resources } from './resources.ts';
+import { ServerNode } from './server-node.ts';
 
 /** The faults that a named nemesis injects by default. */
 const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];

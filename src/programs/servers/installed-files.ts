@@ -1,11 +1,11 @@
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import type { Host } from '../../core/sim/node.js';
-import { textOf } from '../os/data.js';
-import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../os/fs/image.js';
-import { addressOf, hostsFile } from '../os/net/names.js';
-import type { ServerProgram } from './guest.js';
-import { expand, type FileContent, type ServerOptions } from './options.js';
-import type { Resources } from './resources.js';
+import type { Host } from '../../core/sim/node.ts';
+import { textOf } from '../os/data.ts';
+import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../os/fs/image.ts';
+import { addressOf, hostsFile } from '../os/net/names.ts';
+import type { ServerProgram } from './guest.ts';
+import { expand, type FileContent, type ServerOptions } from './options.ts';
+import type { Resources } from './resources.ts';
 
 const encoder = new TextEncoder();
 const bytesOf = (text: string): string => textOf(encoder.encode(text));

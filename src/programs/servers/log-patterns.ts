@@ -1,10 +1,10 @@
-import type { Fields } from '../../core/histories/fields.js';
-import { parseExact, stringifyExact } from '../../core/models/exact-json.js';
-import type { Host } from '../../core/sim/node.js';
-import { ProgramError } from '../shared/errors.js';
-import type { Kind } from '../shared/observations/kinds.js';
-import type { ObservationReporter } from '../shared/observations/reporter.js';
-import { excerptOf } from './events/events-file.js';
+import type { Fields } from '../../core/histories/fields.ts';
+import { parseExact, stringifyExact } from '../../core/models/exact-json.ts';
+import type { Host } from '../../core/sim/node.ts';
+import { ProgramError } from '../shared/errors.ts';
+import type { Kind } from '../shared/observations/kinds.ts';
+import type { ObservationReporter } from '../shared/observations/reporter.ts';
+import { excerptOf } from './events/events-file.ts';
 
 /** What a log line means. The groups `role` and `epoch` of the expression give a role and its epoch. */
 export interface LogPattern {

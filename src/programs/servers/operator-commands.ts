@@ -1,7 +1,7 @@
-import type { OperatorCommand } from '../../core/sim/process/programs.js';
-import { ProgramError } from '../shared/errors.js';
-import { LogCapture } from '../shared/log-capture.js';
-import type { GuestContext, ProcessRequest } from './guest.js';
+import type { OperatorCommand } from '../../core/sim/process/programs.ts';
+import { ProgramError } from '../shared/errors.ts';
+import { LogCapture } from '../shared/log-capture.ts';
+import type { GuestContext, ProcessRequest } from './guest.ts';
 
 const SHELL = '/bin/sh';
 

@@ -1,11 +1,11 @@
-import type { Model } from '../../core/models/model.js';
-import type { Host } from '../../core/sim/node.js';
-import { READY } from '../../core/sim/process/service-manager.js';
-import type { Durability } from '../os/fs/durability.js';
-import { addressOf } from '../os/net/names.js';
-import { withNodeName } from '../shared/node-name.js';
-import type { LogPattern } from './log-patterns.js';
-import type { SystemEditor } from './overrides.js';
+import type { Model } from '../../core/models/model.ts';
+import type { Host } from '../../core/sim/node.ts';
+import { READY } from '../../core/sim/process/service-manager.ts';
+import type { Durability } from '../os/fs/durability.ts';
+import { addressOf } from '../os/net/names.ts';
+import { withNodeName } from '../shared/node-name.ts';
+import type { LogPattern } from './log-patterns.ts';
+import type { SystemEditor } from './overrides.ts';
 
 export { addressOf, READY };
 

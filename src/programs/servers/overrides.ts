@@ -3,13 +3,13 @@
  * an option of its own, such as `env.PORT`, so that several deployments add up and can be rolled back separately.
  */
 
-import type { Host } from '../../core/sim/node.js';
-import { FileSystem } from '../os/fs/file-system.js';
-import { fileImage } from '../os/fs/image.js';
-import type { Directory } from '../os/fs/inodes.js';
-import type { Storage } from '../os/fs/storage.js';
-import { ProgramError } from '../shared/errors.js';
-import { type Command, commandFor, expand, type ServerOptions } from './options.js';
+import type { Host } from '../../core/sim/node.ts';
+import { FileSystem } from '../os/fs/file-system.ts';
+import { fileImage } from '../os/fs/image.ts';
+import type { Directory } from '../os/fs/inodes.ts';
+import type { Storage } from '../os/fs/storage.ts';
+import { ProgramError } from '../shared/errors.ts';
+import { type Command, commandFor, expand, type ServerOptions } from './options.ts';
 
 export const VARIABLE_PREFIX = 'env.';
 export const SETTING_PREFIX = 'settings.';

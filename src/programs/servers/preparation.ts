@@ -1,18 +1,18 @@
 /** Runs `protocol.prepare` on a machine of its own, and keeps the files that it leaves for every seed. */
 
-import { virtualSeconds } from '../../core/base/text/quantities.js';
-import { NodeDisk } from '../../core/sim/disk/node-disk.js';
-import type { Microseconds, NodeId } from '../../core/sim/message.js';
-import type { Host } from '../../core/sim/node.js';
-import { randomStream } from '../../core/sim/random/random.js';
-import type { DirectoryImage } from '../os/fs/image.js';
-import { imageOf } from '../os/fs/inodes.js';
-import { EPOCH_US, GuestMachine } from '../os/machine.js';
-import { NotSimulatedError, ProgramError } from '../shared/errors.js';
-import { DISCARDED, SDK_VARIABLE } from './events/events-file.js';
-import type { ServerProgram } from './guest.js';
-import type { ServerOptions } from './options.js';
-import { ServerProcess } from './server-process.js';
+import { virtualSeconds } from '../../core/base/text/quantities.ts';
+import { NodeDisk } from '../../core/sim/disk/node-disk.ts';
+import type { Microseconds, NodeId } from '../../core/sim/message.ts';
+import type { Host } from '../../core/sim/node.ts';
+import { randomStream } from '../../core/sim/random/random.ts';
+import type { DirectoryImage } from '../os/fs/image.ts';
+import { imageOf } from '../os/fs/inodes.ts';
+import { EPOCH_US, GuestMachine } from '../os/machine.ts';
+import { NotSimulatedError, ProgramError } from '../shared/errors.ts';
+import { DISCARDED, SDK_VARIABLE } from './events/events-file.ts';
+import type { ServerProgram } from './guest.ts';
+import type { ServerOptions } from './options.ts';
+import { ServerProcess } from './server-process.ts';
 
 /** Preparation starts this long before the run and must end in time, so that no file has a date in the future. */
 const PREPARATION_US = 600_000_000;

@@ -1,8 +1,8 @@
-import type { DirectoryImage } from '../os/fs/image.js';
-import type { AsyncClass } from './driver.js';
-import type { ServerProgram } from './guest.js';
-import type { GoTarget } from './options.js';
-import type { Prepared } from './preparation.js';
+import type { DirectoryImage } from '../os/fs/image.ts';
+import type { AsyncClass } from './driver.ts';
+import type { ServerProgram } from './guest.ts';
+import type { GoTarget } from './options.ts';
+import type { Prepared } from './preparation.ts';
 
 /** What the result of a preparation depends on, apart from the real files that it reads. */
 export interface PreparationInputs {

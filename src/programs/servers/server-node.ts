@@ -1,20 +1,20 @@
-import type { Message, NodeId } from '../../core/sim/message.js';
-import type { OperatorCommand } from '../../core/sim/process/programs.js';
-import { randomStream } from '../../core/sim/random/random.js';
-import type { Status } from '../../core/sim/world.js';
-import { type DirectoryImage, WORKING_DIRECTORY } from '../os/fs/image.js';
-import { EPOCH_US, GuestMachine } from '../os/machine.js';
-import { ProgramError } from '../shared/errors.js';
-import { MachineNode } from '../shared/machine-node.js';
-import { createDriver, type Driver } from './driver.js';
-import { eventsVariables } from './events/events-file.js';
-import type { ServerProgram } from './guest.js';
-import { installedBytes, rootImage } from './installed-files.js';
-import { type Command, commandFor, expand, type ServerOptions } from './options.js';
-import { type SettingsWriter, withOverrides } from './overrides.js';
-import { type Preparation, prepare } from './preparation.js';
-import type { Resources } from './resources.js';
-import { ServerProcess } from './server-process.js';
+import type { Message, NodeId } from '../../core/sim/message.ts';
+import type { OperatorCommand } from '../../core/sim/process/programs.ts';
+import { randomStream } from '../../core/sim/random/random.ts';
+import type { Status } from '../../core/sim/world.ts';
+import { type DirectoryImage, WORKING_DIRECTORY } from '../os/fs/image.ts';
+import { EPOCH_US, GuestMachine } from '../os/machine.ts';
+import { ProgramError } from '../shared/errors.ts';
+import { MachineNode } from '../shared/machine-node.ts';
+import { createDriver, type Driver } from './driver.ts';
+import { eventsVariables } from './events/events-file.ts';
+import type { ServerProgram } from './guest.ts';
+import { installedBytes, rootImage } from './installed-files.ts';
+import { type Command, commandFor, expand, type ServerOptions } from './options.ts';
+import { type SettingsWriter, withOverrides } from './overrides.ts';
+import { type Preparation, prepare } from './preparation.ts';
+import type { Resources } from './resources.ts';
+import { ServerProcess } from './server-process.ts';
 
 const HOME = `/${WORKING_DIRECTORY}`;
 

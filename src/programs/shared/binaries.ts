@@ -1,5 +1,5 @@
-import { printable } from '../../core/base/text/display.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
 
 /** The hash of each WebAssembly binary, driver and installed file that a scenario runs, by its name in the scenario. */
 export type Binaries = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 // What each kind of program can do, as it differs from node classes.
-import { type Capabilities, NODE_CLASSES } from '../../core/plugin/capabilities.js';
+import { type Capabilities, NODE_CLASSES } from '../../core/plugin/capabilities.ts';
 
 const PROGRAMS: Capabilities = { ...NODE_CLASSES, isDeclared: false, hasProcesses: true };
 

@@ -1,6 +1,6 @@
 // Finds the cause of a failure in the last lines that a program has written.
-import { causeOf, RUNTIME_FRAME, topFrameIn } from '../../core/base/text/causes.js';
-import { goroutinesIn, pythonFrameOf } from './printed-stacks.js';
+import { causeOf, RUNTIME_FRAME, topFrameIn } from '../../core/base/text/causes.ts';
+import { goroutinesIn, pythonFrameOf } from './printed-stacks.ts';
 
 /** The start of a log line, up to its time of day. */
 const TIMESTAMP = /^.{0,40}?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d| UTC)?["\]]*\s*/;

@@ -1,8 +1,8 @@
 // A server's periodic timers get their phase from an early start. Its clocks are behind until the first event that it has
 // waited for, as if its start had taken that long. Its periodic timers count from that start, and all others from now.
 
-import type { Microseconds } from '../../core/sim/message.js';
-import type { DrawnPhase } from '../../core/sim/time/timer-phase.js';
+import type { Microseconds } from '../../core/sim/message.ts';
+import type { DrawnPhase } from '../../core/sim/time/timer-phase.ts';
 
 /** The shortest delay of `setTimeout`. Shorter timers are steps of the event loop. */
 export const SHORTEST_TIMEOUT_US = 1000;

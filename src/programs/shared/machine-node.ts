@@ -1,8 +1,8 @@
-import type { Message, NodeId } from '../../core/sim/message.js';
-import { Node } from '../../core/sim/node.js';
-import type { GuestMachine } from '../os/machine.js';
-import { orphansMessage } from '../os/net/segment.js';
-import { isSegment } from '../os/net/stack.js';
+import type { Message, NodeId } from '../../core/sim/message.ts';
+import { Node } from '../../core/sim/node.ts';
+import type { GuestMachine } from '../os/machine.ts';
+import { orphansMessage } from '../os/net/segment.ts';
+import { isSegment } from '../os/net/stack.ts';
 
 /** A node whose programs use the network stack of a simulated machine. This class passes the stack its events. */
 export abstract class MachineNode<Options> extends Node<Message, Options> {

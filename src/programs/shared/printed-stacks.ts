@@ -1,5 +1,5 @@
 /** Reads the stacks that language runtimes print. */
-import type { Wait } from '../../core/sim/process/programs.js';
+import type { Wait } from '../../core/sim/process/programs.ts';
 
 const GO_INTERNALS = /^(runtime[./]|internal\/|sync\.runtime_)/;
 

@@ -1,4 +1,4 @@
-import type { Durability } from '../os/fs/durability.js';
+import type { Durability } from '../os/fs/durability.ts';
 
 /** The protocol option that passes a scenario's process settings to the nodes. Programs do not see it. */
 export const PROCESS_OPTION = '$process';

@@ -1,8 +1,8 @@
 /** Edits the text of a product's configuration file, in one of the formats that a system can name. */
 import { Pair, parse, parseLines, stringify } from 'dot-properties';
-import type { ConfigDefinition, Data } from './definition.js';
-import { keySource } from './key-patterns.js';
-import { YamlText } from './yaml-text.js';
+import type { ConfigDefinition, Data } from './definition.ts';
+import { keySource } from './key-patterns.ts';
+import { YamlText } from './yaml-text.ts';
 
 export interface ConfigText {
   /** Returns the value that the product would use, or undefined if the file does not set the key. */

@@ -1,13 +1,13 @@
 /** Builds a system's configuration files from the user's files, the scenario's settings and the system's overrides. */
 
-import { isMisspelling, nearest } from '../../core/base/text/nearest.js';
-import { defaultOf } from '../../core/scenario/fields/leaf.js';
-import { didYouMean, type Problems } from '../../core/scenario/text/problem.js';
-import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../../core/scenario/text/tree.js';
-import { type ConfigText, configText } from './config-text.js';
-import { type ConfigDefinition, type Data, type DataMap, type Guarantee, settingsOf } from './definition.js';
-import type { InstalledSystem, SystemSupport } from './support.js';
-import type { Templates } from './templates.js';
+import { isMisspelling, nearest } from '../../core/base/text/nearest.ts';
+import { defaultOf } from '../../core/scenario/fields/leaf.ts';
+import { didYouMean, type Problems } from '../../core/scenario/text/problem.ts';
+import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../../core/scenario/text/tree.ts';
+import { type ConfigText, configText } from './config-text.ts';
+import { type ConfigDefinition, type Data, type DataMap, type Guarantee, settingsOf } from './definition.ts';
+import type { InstalledSystem, SystemSupport } from './support.ts';
+import type { Templates } from './templates.ts';
 
 export interface Configured {
   /** The text of each file by its path on a node. */

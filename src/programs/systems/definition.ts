@@ -1,10 +1,10 @@
 /** The contents of a system.yaml, which describes how to run a real product. */
-import { readLeaf } from '../../core/scenario/fields/leaf.js';
-import type { Problems } from '../../core/scenario/text/problem.js';
-import { asList, asMap, checkKeys } from '../../core/scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, valueAt } from '../../core/scenario/text/tree.js';
-import { NODE_FIELDS } from '../scenario/fields.js';
-import { checkRoleNames } from '../scenario/named-programs.js';
+import { readLeaf } from '../../core/scenario/fields/leaf.ts';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import { asList, asMap, checkKeys } from '../../core/scenario/text/section.ts';
+import { dataOf, described, type MapTree, type Tree, valueAt } from '../../core/scenario/text/tree.ts';
+import { NODE_FIELDS } from '../scenario/fields.ts';
+import { checkRoleNames } from '../scenario/named-programs.ts';
 
 export type Data = string | number | boolean | null | readonly Data[] | { readonly [key: string]: Data };
 export type DataMap = Readonly<Record<string, Data>>;

@@ -1,18 +1,18 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
 
-import { nothingLost } from '../../core/checkers/nothing-lost.js';
-import { appliesByDefault } from '../../core/checkers/property.js';
-import { withPlugin } from '../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { SystemInUse } from '../../core/scenario/cluster-plan.js';
-import { withDefaults } from '../../core/scenario/layers/merge.js';
-import type { Expanded } from '../../core/scenario/plugin-loader.js';
-import { findWorkload, isProtocolFile } from '../../core/scenario/registry.js';
-import { readNodes } from '../../core/scenario/sections/nodes.js';
-import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.js';
-import { flattened } from '../../core/scenario/text/config-files.js';
-import { Problems } from '../../core/scenario/text/problem.js';
-import { listed, unknownName } from '../../core/scenario/text/section.js';
+import { nothingLost } from '../../core/checkers/nothing-lost.ts';
+import { appliesByDefault } from '../../core/checkers/property.ts';
+import { withPlugin } from '../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { SystemInUse } from '../../core/scenario/cluster-plan.ts';
+import { withDefaults } from '../../core/scenario/layers/merge.ts';
+import type { Expanded } from '../../core/scenario/plugin-loader.ts';
+import { findWorkload, isProtocolFile } from '../../core/scenario/registry.ts';
+import { readNodes } from '../../core/scenario/sections/nodes.ts';
+import type { ProtocolChoice, Reading } from '../../core/scenario/sections/topology.ts';
+import { flattened } from '../../core/scenario/text/config-files.ts';
+import { Problems } from '../../core/scenario/text/problem.ts';
+import { listed, unknownName } from '../../core/scenario/text/section.ts';
 import {
   described,
   entryOf,
@@ -23,21 +23,21 @@ import {
   textOf,
   valueAt,
   withEntry,
-} from '../../core/scenario/text/tree.js';
-import { nameOf } from '../scenario/commands.js';
-import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../scenario/fields.js';
-import { awaitedBy, optionsOfRole } from '../scenario/roles.js';
-import { INPUT_KEY } from '../scenario/server-fields.js';
-import { assertions } from '../servers/events/assertions.js';
-import type { LogPattern } from '../servers/log-patterns.js';
-import { commandFor } from '../servers/options.js';
-import { SERVERS } from '../shared/capabilities.js';
-import { type Configured, configure } from './configure.js';
-import type { Data, DataMap, Guarantee } from './definition.js';
-import { NodeSettings } from './node-settings.js';
-import { isDeclaredBy } from './own-names.js';
-import { type InstalledSystem, type SystemSupport, softwareOf } from './support.js';
-import { Templates } from './templates.js';
+} from '../../core/scenario/text/tree.ts';
+import { nameOf } from '../scenario/commands.ts';
+import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../scenario/fields.ts';
+import { awaitedBy, optionsOfRole } from '../scenario/roles.ts';
+import { INPUT_KEY } from '../scenario/server-fields.ts';
+import { assertions } from '../servers/events/assertions.ts';
+import type { LogPattern } from '../servers/log-patterns.ts';
+import { commandFor } from '../servers/options.ts';
+import { SERVERS } from '../shared/capabilities.ts';
+import { type Configured, configure } from './configure.ts';
+import type { Data, DataMap, Guarantee } from './definition.ts';
+import { NodeSettings } from './node-settings.ts';
+import { isDeclaredBy } from './own-names.ts';
+import { type InstalledSystem, type SystemSupport, softwareOf } from './support.ts';
+import { Templates } from './templates.ts';
 
 /** One `system` in a scenario. */
 interface Use {

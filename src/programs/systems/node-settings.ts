@@ -1,12 +1,12 @@
-import type { Problems } from '../../core/scenario/text/problem.js';
-import type { MapEntry } from '../../core/scenario/text/tree.js';
-import type { Command } from '../servers/options.js';
-import type { SystemEditor } from '../servers/overrides.js';
-import { type ConfigText, configText } from './config-text.js';
-import { apply, type Configured, isAmong, placeOf } from './configure.js';
-import type { Data } from './definition.js';
-import type { InstalledSystem } from './support.js';
-import type { Templates } from './templates.js';
+import type { Problems } from '../../core/scenario/text/problem.ts';
+import type { MapEntry } from '../../core/scenario/text/tree.ts';
+import type { Command } from '../servers/options.ts';
+import type { SystemEditor } from '../servers/overrides.ts';
+import { type ConfigText, configText } from './config-text.ts';
+import { apply, type Configured, isAmong, placeOf } from './configure.ts';
+import type { Data } from './definition.ts';
+import type { InstalledSystem } from './support.ts';
+import type { Templates } from './templates.ts';
 
 /** Validates and applies the settings that `options` and `deploy` give to single nodes of a system. */
 export class NodeSettings implements SystemEditor {

@@ -1,5 +1,5 @@
-import type { MapEntry } from '../../core/scenario/text/tree.js';
-import { type SystemDefinition, settingsOf } from './definition.js';
+import type { MapEntry } from '../../core/scenario/text/tree.ts';
+import { type SystemDefinition, settingsOf } from './definition.ts';
 
 /** The fields that are as old as systems. Never add to this list, because a user's system may declare any other name. */
 const RESERVED = [

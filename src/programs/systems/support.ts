@@ -1,5 +1,5 @@
-import type { SystemInUse } from '../../core/scenario/cluster-plan.js';
-import type { ConfigDefinition, Guarantee, SystemDefinition } from './definition.js';
+import type { SystemInUse } from '../../core/scenario/cluster-plan.ts';
+import type { ConfigDefinition, Guarantee, SystemDefinition } from './definition.ts';
 
 /** A system whose programs have been found on this machine. */
 export interface InstalledSystem {
@@ -32,7 +32,7 @@ export interface SystemSupport {
 }
 
 // Declaring these fields here keeps scenario/ independent of programs/.
-declare module '../../core/scenario/cluster-plan.js' {
+declare module '../../core/scenario/cluster-plan.ts' {
   interface SystemInUse {
     /** The value of `system` in the scenario. */
     readonly given: string;

@@ -1,8 +1,8 @@
 /** Fills in the placeholders of a system.yaml. `{name}` and `{ip}` are left for each node to fill in. */
 
-import type { ServerPlan } from '../../core/scenario/cluster-plan.js';
-import { addressOf } from '../servers/options.js';
-import type { Data, DataMap } from './definition.js';
+import type { ServerPlan } from '../../core/scenario/cluster-plan.ts';
+import { addressOf } from '../servers/options.ts';
+import type { Data, DataMap } from './definition.ts';
 
 export class Templates {
   private readonly members: Readonly<Record<string, readonly string[]>>;

@@ -3,8 +3,8 @@
  * each scalar is written back as the user wrote it.
  */
 import { type Document, isAlias, isMap, isScalar, isSeq, parse, parseDocument, type Scalar, stringify } from 'yaml';
-import type { Data } from './definition.js';
-import { matchesKey } from './key-patterns.js';
+import type { Data } from './definition.ts';
+import { matchesKey } from './key-patterns.ts';
 
 /** Python's and Go's parsers follow YAML 1.1, in which `on` and `off` are flags. */
 const OPTIONS = { version: '1.1', uniqueKeys: false, logLevel: 'error' } as const;

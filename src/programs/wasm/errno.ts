@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../os/errno.js';
+import type { ErrorCode } from '../os/errno.ts';
 
 /** The error numbers of WASI preview 1. */
 export const ERRNO: Readonly<Partial<Record<ErrorCode, number>>> = {

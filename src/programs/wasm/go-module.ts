@@ -6,10 +6,10 @@
  * resume, the host calls Go's wrapper of that system call again, and then the outermost loop. These functions are
  * private to the Go runtime, so they are looked up in the name section and exported here.
  */
-import { concat, encodeNumber, HEADER, isWebAssembly, NO_RESULT, OP, Reader, type Section, SP } from './binary.js';
-import { engine } from './engine.js';
-import { withDirectJumps } from './jumps.js';
-import { LIMITS } from './limits.js';
+import { concat, encodeNumber, HEADER, isWebAssembly, NO_RESULT, OP, Reader, type Section, SP } from './binary.ts';
+import { engine } from './engine.ts';
+import { withDirectJumps } from './jumps.ts';
+import { LIMITS } from './limits.ts';
 
 export const WASI = 'wasi_snapshot_preview1';
 

@@ -2,8 +2,8 @@
  * Makes a suspended Go program print its goroutines, by calling the function with which its runtime reports a panic.
  * Adding code to the program instead would move its data, and so change its runs.
  */
-import type { GoExports } from './go-module.js';
-import type { Memory } from './memory.js';
+import type { GoExports } from './go-module.ts';
+import type { Memory } from './memory.ts';
 
 /** The offsets of fields in the runtime's `g` and `m`, on which Go's own assembly code relies too. */
 const G = { stackHigh: 8, m: 48, savedSp: 56, savedPc: 64 };

@@ -1,15 +1,15 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { FILES } from '../../core/sim/disk/file-record.js';
-import { randomStream } from '../../core/sim/random/random.js';
-import type { Launch } from '../external/child.js';
-import { ExternalNode } from '../external/external-node.js';
-import { programs } from '../external/index.js';
-import type { Durability } from '../os/fs/durability.js';
-import { baseImage, WORKING_DIRECTORY } from '../os/fs/image.js';
-import { EPOCH_US, GuestMachine, processIdOf } from '../os/machine.js';
-import { LogCapture } from '../shared/log-capture.js';
-import type { InstancePool } from './instance.js';
-import { WasmProcess } from './wasm-process.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { FILES } from '../../core/sim/disk/file-record.ts';
+import { randomStream } from '../../core/sim/random/random.ts';
+import type { Launch } from '../external/child.ts';
+import { ExternalNode } from '../external/external-node.ts';
+import { programs } from '../external/index.ts';
+import type { Durability } from '../os/fs/durability.ts';
+import { baseImage, WORKING_DIRECTORY } from '../os/fs/image.ts';
+import { EPOCH_US, GuestMachine, processIdOf } from '../os/machine.ts';
+import { LogCapture } from '../shared/log-capture.ts';
+import type { InstancePool } from './instance.ts';
+import { WasmProcess } from './wasm-process.ts';
 
 /** Returns the instances of the module that a command names, or null if it names a native program. */
 export type FindModule = (file: string) => InstancePool | null;

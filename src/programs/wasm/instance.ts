@@ -1,17 +1,17 @@
-import { rethrowIfInternal } from '../../core/base/assert.js';
-import { millions } from '../../core/base/text/quantities.js';
-import type { Wait } from '../../core/sim/process/programs.js';
-import { LimitExceeded, SystemError } from '../os/errno.js';
-import { Bytes } from '../shared/bytes.js';
-import { GuestFailure, NotSimulatedError } from '../shared/errors.js';
-import { goroutinesIn } from '../shared/printed-stacks.js';
-import { engine } from './engine.js';
-import { ERRNO } from './errno.js';
-import { type GoExports, type GoModule, WASI } from './go-module.js';
-import { printGoroutines } from './goroutines.js';
-import { LIMITS, megabytes } from './limits.js';
-import { Memory } from './memory.js';
-import { SUSPEND, type Wasi } from './wasi.js';
+import { rethrowIfInternal } from '../../core/base/assert.ts';
+import { millions } from '../../core/base/text/quantities.ts';
+import type { Wait } from '../../core/sim/process/programs.ts';
+import { LimitExceeded, SystemError } from '../os/errno.ts';
+import { Bytes } from '../shared/bytes.ts';
+import { GuestFailure, NotSimulatedError } from '../shared/errors.ts';
+import { goroutinesIn } from '../shared/printed-stacks.ts';
+import { engine } from './engine.ts';
+import { ERRNO } from './errno.ts';
+import { type GoExports, type GoModule, WASI } from './go-module.ts';
+import { printGoroutines } from './goroutines.ts';
+import { LIMITS, megabytes } from './limits.ts';
+import { Memory } from './memory.ts';
+import { SUSPEND, type Wasi } from './wasi.ts';
 
 /** Memory never shrinks, so an instance that has grown beyond this size is not reused. */
 const LARGEST_REUSED = 192 * 2 ** 20;

@@ -5,7 +5,7 @@
  * jump stores its target in a local and returns to the table. The block of a later segment is still open, however, so a
  * forward jump can branch straight to it. Only backward jumps and resumed goroutines still need the table.
  */
-import { encodeNumber, NO_RESULT, OP, Reader, SP } from './binary.js';
+import { encodeNumber, NO_RESULT, OP, Reader, SP } from './binary.ts';
 
 /** The local that holds the target of a jump. */
 const TARGET = 0;

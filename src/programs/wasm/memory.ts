@@ -1,4 +1,4 @@
-import type { GoExports } from './go-module.js';
+import type { GoExports } from './go-module.ts';
 
 /** Little-endian access to a program's linear memory. */
 export class Memory {

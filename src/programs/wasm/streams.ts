@@ -1,6 +1,6 @@
-import { Bytes } from '../shared/bytes.js';
-import { GuestFailure } from '../shared/errors.js';
-import { LIMITS, megabytes } from './limits.js';
+import { Bytes } from '../shared/bytes.ts';
+import { GuestFailure } from '../shared/errors.ts';
+import { LIMITS, megabytes } from './limits.ts';
 
 const NEWLINE = 10;
 

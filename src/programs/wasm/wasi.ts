@@ -1,19 +1,19 @@
-import type { Host } from '../../core/sim/node.js';
-import { drawIndex, type RandomStream } from '../../core/sim/random/random.js';
-import { textOf } from '../os/data.js';
-import { type Description, DescriptorTable } from '../os/descriptors.js';
-import { fail, SystemError } from '../os/errno.js';
-import { FileSystem } from '../os/fs/file-system.js';
-import type { Directory, Inode } from '../os/fs/inodes.js';
-import { OpenFile } from '../os/fs/open-file.js';
-import type { Sync } from '../os/fs/storage.js';
-import type { GuestMachine } from '../os/machine.js';
-import { GuestExit } from '../shared/errors.js';
-import type { LogCapture } from '../shared/log-capture.js';
-import { concat } from './binary.js';
-import type { BlockingCall } from './go-module.js';
-import type { Memory } from './memory.js';
-import { Streams } from './streams.js';
+import type { Host } from '../../core/sim/node.ts';
+import { drawIndex, type RandomStream } from '../../core/sim/random/random.ts';
+import { textOf } from '../os/data.ts';
+import { type Description, DescriptorTable } from '../os/descriptors.ts';
+import { fail, SystemError } from '../os/errno.ts';
+import { FileSystem } from '../os/fs/file-system.ts';
+import type { Directory, Inode } from '../os/fs/inodes.ts';
+import { OpenFile } from '../os/fs/open-file.ts';
+import type { Sync } from '../os/fs/storage.ts';
+import type { GuestMachine } from '../os/machine.ts';
+import { GuestExit } from '../shared/errors.ts';
+import type { LogCapture } from '../shared/log-capture.ts';
+import { concat } from './binary.ts';
+import type { BlockingCall } from './go-module.ts';
+import type { Memory } from './memory.ts';
+import { Streams } from './streams.ts';
 
 /** Everything that a process can observe, apart from its input and its monotonic clock. */
 export interface Environment {

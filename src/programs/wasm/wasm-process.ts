@@ -1,8 +1,8 @@
-import { type Child, isIdle } from '../external/child.js';
-import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
-import { describeGaps } from '../shared/gaps.js';
-import type { Instance, InstancePool } from './instance.js';
-import { type Environment, Wasi } from './wasi.js';
+import { type Child, isIdle } from '../external/child.ts';
+import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.ts';
+import { describeGaps } from '../shared/gaps.ts';
+import type { Instance, InstancePool } from './instance.ts';
+import { type Environment, Wasi } from './wasi.ts';
 
 /** The start of every input line of the wire protocol. */
 const TIMESTAMP = /^\{"now":(\d+),?/;

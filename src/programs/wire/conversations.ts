@@ -3,13 +3,13 @@
  * and it runs only while a trace is recorded, so it cannot change the run.
  */
 
-import { asText } from '../../core/base/text/bytes.js';
-import type { Decoded, WireDecoder } from '../../core/plugin/wire-decoder.js';
-import type { Message, NodeId } from '../../core/sim/message.js';
-import { http, isHttpStart } from './http.js';
-import { isPostgresStart, postgres } from './postgres.js';
-import { REDIS_START, redis } from './redis.js';
-import { type Parser, type Protocol, Stream, UnknownBytes } from './stream.js';
+import { asText } from '../../core/base/text/bytes.ts';
+import type { Decoded, WireDecoder } from '../../core/plugin/wire-decoder.ts';
+import type { Message, NodeId } from '../../core/sim/message.ts';
+import { http, isHttpStart } from './http.ts';
+import { isPostgresStart, postgres } from './postgres.ts';
+import { REDIS_START, redis } from './redis.ts';
+import { type Parser, type Protocol, Stream, UnknownBytes } from './stream.ts';
 
 /** The fields of a TCP segment that matter here. */
 interface Segment {

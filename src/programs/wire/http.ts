@@ -1,8 +1,8 @@
 // HTTP/1.1 (RFC 9112).
-import { asText, oneLine, PREVIEW_BYTES } from '../../core/base/text/bytes.js';
-import { isInterim, parseRequestLine, parseStatusLine, requestLineAtStart } from '../../core/base/text/http-lines.js';
-import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
-import { webSocketFrames } from './websocket.js';
+import { asText, oneLine, PREVIEW_BYTES } from '../../core/base/text/bytes.ts';
+import { isInterim, parseRequestLine, parseStatusLine, requestLineAtStart } from '../../core/base/text/http-lines.ts';
+import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.ts';
+import { webSocketFrames } from './websocket.ts';
 
 /** A request whose target is so long that its first line may not fit into one segment. */
 const LONG_REQUEST = /^[A-Z-]{3,12} \/\S{1000}/;

@@ -1,8 +1,8 @@
 // The PostgreSQL protocol, version 3.
 
-import { asText, oneLine, utf8 } from '../../core/base/text/bytes.js';
-import type { Decoded } from '../../core/plugin/wire-decoder.js';
-import { integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
+import { asText, oneLine, utf8 } from '../../core/base/text/bytes.ts';
+import type { Decoded } from '../../core/plugin/wire-decoder.ts';
+import { integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.ts';
 
 /** The codes of the requests for TLS and GSSAPI encryption, which may precede the start-up message. */
 const ENCRYPTION = [80_877_103, 80_877_104];

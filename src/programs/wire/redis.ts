@@ -1,8 +1,8 @@
 // The Redis serialization protocol, versions 2 and 3.
 
-import { bytesInWords, oneLine } from '../../core/base/text/bytes.js';
-import type { Decoded } from '../../core/plugin/wire-decoder.js';
-import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
+import { bytesInWords, oneLine } from '../../core/base/text/bytes.ts';
+import type { Decoded } from '../../core/plugin/wire-decoder.ts';
+import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.ts';
 
 export const REDIS_START = /^\*\d+\r\n/;
 const [MOST_ITEMS, ITEM_WIDTH, DEEPEST] = [50, 40, 32];

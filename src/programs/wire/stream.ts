@@ -1,5 +1,5 @@
-import { PREVIEW_BYTES } from '../../core/base/text/bytes.js';
-import type { Decoded } from '../../core/plugin/wire-decoder.js';
+import { PREVIEW_BYTES } from '../../core/base/text/bytes.ts';
+import type { Decoded } from '../../core/plugin/wire-decoder.ts';
 
 /** A parser that yields whenever it needs more bytes. */
 export type Parser<Result = void> = Generator<void, Result, void>;

@@ -1,6 +1,6 @@
 // WebSocket frames (RFC 6455, section 5).
-import { bytesInWords, PREVIEW_BYTES } from '../../core/base/text/bytes.js';
-import { integerOf, type Parser, type Stream } from './stream.js';
+import { bytesInWords, PREVIEW_BYTES } from '../../core/base/text/bytes.ts';
+import { integerOf, type Parser, type Stream } from './stream.ts';
 
 const [FINAL, COMPRESSED, MASKED] = [0x80, 0x40, 0x80];
 const [CONTINUATION, CLOSE] = [0, 8];

@@ -1,8 +1,8 @@
-import type { Preset } from '../../core/protocol/presets/preset.js';
-import { consul } from './consul.js';
-import { etcd } from './etcd.js';
-import { patroni } from './patroni.js';
-import { zookeeper } from './zookeeper.js';
+import type { Preset } from '../../core/protocol/presets/preset.ts';
+import { consul } from './consul.ts';
+import { etcd } from './etcd.ts';
+import { patroni } from './patroni.ts';
+import { zookeeper } from './zookeeper.ts';
 
 export const presets: readonly Preset[] = [etcd, zookeeper, consul, patroni];
 

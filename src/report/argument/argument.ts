@@ -2,19 +2,19 @@
 // violation names, and adds what explains them, in the order of `explainingPoints`, until the screen is full.
 // test/report/argument/limits.test.ts has a trace for each constant.
 
-import { stopsNodes } from '../../core/faults/traits.js';
-import type { FaultEpisode, TraceRow } from '../../core/runner/result.js';
-import { ReceivedVotes } from '../counterexample/received-votes.js';
-import { usesSockets } from '../diagnosis/exchanges.js';
-import { lostDisks, neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
-import type { RelevantStep } from '../diagnosis/slice.js';
-import type { SliceRow } from '../diagnosis/slice-row.js';
-import { electionIn, isClientAtWork, isFault, type Step, triggerOf } from '../diagnosis/step.js';
-import { answererOf, type Case, type Point } from './case.js';
-import { answers, decidingMessages } from './deciding-messages.js';
-import { restartsBefore, writesBefore } from './lost-state.js';
-import { withoutRepeats } from './repeats.js';
-import { Teller } from './teller.js';
+import { stopsNodes } from '../../core/faults/traits.ts';
+import type { FaultEpisode, TraceRow } from '../../core/runner/result.ts';
+import { ReceivedVotes } from '../counterexample/received-votes.ts';
+import { usesSockets } from '../diagnosis/exchanges.ts';
+import { lostDisks, neededAmong, restartAfter } from '../diagnosis/relevant-faults.ts';
+import type { RelevantStep } from '../diagnosis/slice.ts';
+import type { SliceRow } from '../diagnosis/slice-row.ts';
+import { electionIn, isClientAtWork, isFault, type Step, triggerOf } from '../diagnosis/step.ts';
+import { answererOf, type Case, type Point } from './case.ts';
+import { answers, decidingMessages } from './deciding-messages.ts';
+import { restartsBefore, writesBefore } from './lost-state.ts';
+import { withoutRepeats } from './repeats.ts';
+import { Teller } from './teller.ts';
 
 /**
  * A diverging log can have dozens of relevant writes. With the header, the verdict and the commands, this many lines

@@ -1,8 +1,8 @@
 // Finds the messages on which a node acted. They stand in for the reasons if a protocol has no explainers.
-import type { TraceRow } from '../../core/runner/result.js';
-import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
-import { type Step, triggerOf } from '../diagnosis/step.js';
-import { answererOf, type Case, type Point } from './case.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { clientTypeOf, leavesOf } from '../counterexample/message-fields.ts';
+import { type Step, triggerOf } from '../diagnosis/step.ts';
+import { answererOf, type Case, type Point } from './case.ts';
 
 /** Returns the steps in which servers answered the named operations, if a reason or a peer's message decided them. */
 export function answers({ steps, senders, reasons, value }: Case, named: readonly Point[]): readonly Point[] {

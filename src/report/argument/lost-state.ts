@@ -1,9 +1,9 @@
 // Finds the restarts and writes behind the state on which a node acted, for a protocol that has no explainers.
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import { clientTypeOf } from '../counterexample/message-fields.js';
-import { neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
-import { type Step, triggerOf } from '../diagnosis/step.js';
-import { answererOf, type Case, type Point } from './case.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import { clientTypeOf } from '../counterexample/message-fields.ts';
+import { neededAmong, restartAfter } from '../diagnosis/relevant-faults.ts';
+import { type Step, triggerOf } from '../diagnosis/step.ts';
+import { answererOf, type Case, type Point } from './case.ts';
 
 const RESTARTS_AT_MOST = 2;
 

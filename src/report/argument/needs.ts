@@ -1,11 +1,11 @@
 // Words the faults that a failure needs, and the assumptions of the protocol that they break.
 
-import { sentence } from '../../core/base/text/display.js';
-import { instant, limit, plural, span } from '../../core/base/text/quantities.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { hitInWords, interceptedInWords } from '../faults-in-words.js';
-import type { NeededFault, Needs } from '../results/shrinking.js';
-import { printable } from '../terminal/text.js';
+import { sentence } from '../../core/base/text/display.ts';
+import { instant, limit, plural, span } from '../../core/base/text/quantities.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { hitInWords, interceptedInWords } from '../faults-in-words.ts';
+import type { NeededFault, Needs } from '../results/shrinking.ts';
+import { printable } from '../terminal/text.ts';
 
 /** A longer list is no explanation, and only shrinking can make it one. */
 const NAMED_AT_MOST = 4;

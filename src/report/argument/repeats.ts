@@ -1,6 +1,6 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { SliceRow } from '../diagnosis/slice-row.js';
-import { LATE_US } from '../diagnosis/space-time.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { SliceRow } from '../diagnosis/slice-row.ts';
+import { LATE_US } from '../diagnosis/space-time.ts';
 
 export interface ToldRow {
   readonly row: SliceRow;

@@ -1,8 +1,8 @@
 // A time that spans a fault consists of the fault's length, which the scenario dictates, and the time that the system
 // needs. A tolerance applies only to the second part.
-import { mayIncludeFault } from '../../core/metrics/laws.js';
-import { mean } from '../../core/metrics/statistics/difference.js';
-import type { ReportedRun, ReportedScenario } from '../results/reported-scenario.js';
+import { mayIncludeFault } from '../../core/metrics/laws.ts';
+import { mean } from '../../core/metrics/statistics/difference.ts';
+import type { ReportedRun, ReportedScenario } from '../results/reported-scenario.ts';
 
 /** A wait begins with the first request that meets the fault, so it may be this fraction of the fault's length. */
 const NEARLY_ALL = 0.9;

@@ -1,7 +1,7 @@
-import { LATENCY } from '../../core/metrics/availability/operation-latency.js';
-import { mean } from '../../core/metrics/statistics/difference.js';
-import { findingName } from '../../core/verdicts/verdicts.js';
-import type { ReportedRun, SampleSummary } from '../results/reported-scenario.js';
+import { LATENCY } from '../../core/metrics/availability/operation-latency.ts';
+import { mean } from '../../core/metrics/statistics/difference.ts';
+import { findingName } from '../../core/verdicts/verdicts.ts';
+import type { ReportedRun, SampleSummary } from '../results/reported-scenario.ts';
 
 type Nullish = number | null | undefined;
 

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.js';
+import type { TraceRow } from '../../core/runner/result.ts';
 
 export const ABORTS = 'aborts';
 export const IS_REFUSED = 'is refused';

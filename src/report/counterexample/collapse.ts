@@ -1,7 +1,7 @@
-import { plural, withCommas } from '../terminal/text.js';
-import type { DescribedRow } from './counterexample.js';
-import { rangeInWords } from './disk-watch.js';
-import type { TimelineRow } from './timeline.js';
+import { plural, withCommas } from '../terminal/text.ts';
+import type { DescribedRow } from './counterexample.ts';
+import { rangeInWords } from './disk-watch.ts';
+import type { TimelineRow } from './timeline.ts';
 
 /** The maximum number of routine trace rows that are shown individually instead of being summarized. */
 const shownIndividually = 1;

@@ -1,18 +1,18 @@
-import { ROLLBACK_ON_CLOSE } from '../../core/base/text/log-lines.js';
-import { span } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
-import { refusalVerbs } from './aborts.js';
-import { DiskWatch } from './disk-watch.js';
-import { gistOf } from './gist.js';
-import { LazyDetail } from './lazy-detail.js';
-import { hasField, typeOf } from './message-fields.js';
-import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
-import type { Notation } from './notation.js';
-import { isShownByNodes, replacesDisks } from './replaced-disks.js';
-import { valueInWords } from './states.js';
-import type { TimelineRow } from './timeline.js';
-import { TraceContext } from './trace-context.js';
+import { ROLLBACK_ON_CLOSE } from '../../core/base/text/log-lines.ts';
+import { span } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.ts';
+import { refusalVerbs } from './aborts.ts';
+import { DiskWatch } from './disk-watch.ts';
+import { gistOf } from './gist.ts';
+import { LazyDetail } from './lazy-detail.ts';
+import { hasField, typeOf } from './message-fields.ts';
+import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.ts';
+import type { Notation } from './notation.ts';
+import { isShownByNodes, replacesDisks } from './replaced-disks.ts';
+import { valueInWords } from './states.ts';
+import type { TimelineRow } from './timeline.ts';
+import { TraceContext } from './trace-context.ts';
 
 /**
  * The importance of a row. An `event` changes the course of the run, `routine` is normal work (commits, completed

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import type { KeyWrite } from '../../core/sim/disk/key-write.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { KeyWrite } from '../../core/sim/disk/key-write.ts';
 
 /** A write to one variable on a disk. */
 export interface DiskChange {

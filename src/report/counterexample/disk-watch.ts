@@ -1,11 +1,11 @@
-import { plural } from '../../core/base/text/quantities.js';
-import { faultNamed } from '../../core/faults/traits.js';
-import { DurableWrites } from '../../core/models/durable-writes.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.js';
-import { keyChangeOf } from './disk-changes.js';
-import type { Notation } from './notation.js';
-import { valueInWords } from './states.js';
+import { plural } from '../../core/base/text/quantities.ts';
+import { faultNamed } from '../../core/faults/traits.ts';
+import { DurableWrites } from '../../core/models/durable-writes.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.ts';
+import { keyChangeOf } from './disk-changes.ts';
+import type { Notation } from './notation.ts';
+import { valueInWords } from './states.ts';
 
 type Format = (value: unknown) => string;
 

@@ -1,7 +1,7 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { noteOf } from '../narration/caption.js';
-import { type Reasons, TONES } from '../narration/reasons.js';
-import type { DescribedRow } from './counterexample.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { noteOf } from '../narration/caption.ts';
+import { type Reasons, TONES } from '../narration/reasons.ts';
+import type { DescribedRow } from './counterexample.ts';
 
 /** Adds each reason to the line that reports the same action, or else as a line of its own. */
 export function withReasons(

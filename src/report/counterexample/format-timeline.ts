@@ -1,17 +1,17 @@
-import { shortenedMessage } from '../../core/base/text/shorten.js';
-import { transactionName } from '../../core/base/text/transaction-name.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { ShownPeriod } from '../measured-periods.js';
-import type { Painter } from '../painter.js';
-import { printable, stack } from '../terminal/text.js';
-import { collapse } from './collapse.js';
-import { type DescribedRow, describeEvents, describeTrace } from './counterexample.js';
-import { withReasons } from './explained-rows.js';
-import type { Notation } from './notation.js';
-import { periodRows } from './period-rows.js';
-import { withRoutineSteps } from './routine-steps.js';
-import { inFull, isShortened } from './states.js';
-import { type TimelineRow, timelineTable } from './timeline.js';
+import { shortenedMessage } from '../../core/base/text/shorten.ts';
+import { transactionName } from '../../core/base/text/transaction-name.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { ShownPeriod } from '../measured-periods.ts';
+import type { Painter } from '../painter.ts';
+import { printable, stack } from '../terminal/text.ts';
+import { collapse } from './collapse.ts';
+import { type DescribedRow, describeEvents, describeTrace } from './counterexample.ts';
+import { withReasons } from './explained-rows.ts';
+import type { Notation } from './notation.ts';
+import { periodRows } from './period-rows.ts';
+import { withRoutineSteps } from './routine-steps.ts';
+import { inFull, isShortened } from './states.ts';
+import { type TimelineRow, timelineTable } from './timeline.ts';
 
 /** The filters and layout of a timeline. */
 export interface TimelineOptions {

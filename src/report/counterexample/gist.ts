@@ -1,8 +1,8 @@
 // A counterexample never prints a nested payload. It names the operation or the few plain fields that a value has.
 
-import { printable, widthOf } from '../terminal/text.js';
-import { operationInWords } from './narrate.js';
-import { valueInWords } from './states.js';
+import { printable, widthOf } from '../terminal/text.ts';
+import { operationInWords } from './narrate.ts';
+import { valueInWords } from './states.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { narrate, type Sentence, type Words } from './narrate.js';
-import type { TimelineRow, Tone } from './timeline.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { narrate, type Sentence, type Words } from './narrate.ts';
+import type { TimelineRow, Tone } from './timeline.ts';
 
 /** A low-level row that is formatted when it is first read. A report prints a few of the many rows that it searches. */
 export class LazyDetail implements TimelineRow {

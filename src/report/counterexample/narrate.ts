@@ -1,16 +1,16 @@
-import { plural } from '../../core/base/text/quantities.js';
-import type { Intercepted, TraceRow } from '../../core/runner/result.js';
-import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
-import { fileRecordInWords, isUnreached, pathInWords } from '../processes/file-records.js';
-import { reportedStepInWords } from '../processes/reported-steps.js';
-import type { Glyph } from '../symbols.js';
-import { printable } from '../terminal/text.js';
-import { ABORTS, IS_REFUSED } from './aborts.js';
-import { keyChangeOf } from './disk-changes.js';
-import { alterationOf, contentOf, typeOf } from './message-fields.js';
-import type { Notation } from './notation.js';
-import { fieldsInWords, valueInWords } from './states.js';
-import type { Tone } from './timeline.js';
+import { plural } from '../../core/base/text/quantities.ts';
+import type { Intercepted, TraceRow } from '../../core/runner/result.ts';
+import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.ts';
+import { fileRecordInWords, isUnreached, pathInWords } from '../processes/file-records.ts';
+import { reportedStepInWords } from '../processes/reported-steps.ts';
+import type { Glyph } from '../symbols.ts';
+import { printable } from '../terminal/text.ts';
+import { ABORTS, IS_REFUSED } from './aborts.ts';
+import { keyChangeOf } from './disk-changes.ts';
+import { alterationOf, contentOf, typeOf } from './message-fields.ts';
+import type { Notation } from './notation.ts';
+import { fieldsInWords, valueInWords } from './states.ts';
+import type { Tone } from './timeline.ts';
 
 /** A protocol's terms for common concepts. */
 export interface Words {

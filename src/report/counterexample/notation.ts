@@ -1,9 +1,9 @@
-import { capabilitiesOf } from '../../core/plugin/capabilities-of.js';
-import type { PicturedEvent, PicturedMessage } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { type Reasons, reasonsOf } from '../narration/reasons.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import { attempt } from './attempt.js';
+import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
+import type { PicturedEvent, PicturedMessage } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { type Reasons, reasonsOf } from '../narration/reasons.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import { attempt } from './attempt.ts';
 
 /** A protocol's own way of writing epochs and values, from its `picture`. */
 export interface Notation {

@@ -1,10 +1,10 @@
-import { printable } from '../../core/base/text/display.js';
-import { instant } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { extentInWords, type ShownPeriod } from '../measured-periods.js';
-import { refusalVerbs } from './aborts.js';
-import { operationInWords } from './narrate.js';
-import type { TimelineRow } from './timeline.js';
+import { printable } from '../../core/base/text/display.ts';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { extentInWords, type ShownPeriod } from '../measured-periods.ts';
+import { refusalVerbs } from './aborts.ts';
+import { operationInWords } from './narrate.ts';
+import type { TimelineRow } from './timeline.ts';
 
 /** The verb for each kind of row that ends an operation. */
 const ENDINGS: Readonly<Record<string, string>> = { ok: 'succeeds', fail: 'fails', info: 'is given up' };

@@ -1,5 +1,5 @@
-import type { PicturedMessage } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
+import type { PicturedMessage } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
 
 type Message = Partial<PicturedMessage>;
 

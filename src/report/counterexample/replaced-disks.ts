@@ -1,8 +1,8 @@
-import { instant } from '../../core/base/text/quantities.js';
-import { faultNamed, stopsNodes } from '../../core/faults/traits.js';
-import { backup } from '../../core/faults/verbs/backup.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { printable } from '../terminal/text.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { faultNamed, stopsNodes } from '../../core/faults/traits.ts';
+import { backup } from '../../core/faults/verbs/backup.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { printable } from '../terminal/text.ts';
 
 /** Returns true for the row in which a fault stops nodes and gives them other disks. */
 export function replacesDisks(row: TraceRow): boolean {

@@ -1,10 +1,10 @@
-import { duration, number } from '../../core/base/text/quantities.js';
-import { ABORTS } from '../../core/metrics/availability/availability.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import type { FiredEntry } from '../../core/runner/sweep/evidence.js';
-import { episodeInWords } from '../faults-in-words.js';
-import type { Painter } from '../painter.js';
-import { flow, hang, headingWidth, left, plural, widthOf } from '../terminal/text.js';
+import { duration, number } from '../../core/base/text/quantities.ts';
+import { ABORTS } from '../../core/metrics/availability/availability.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { FiredEntry } from '../../core/runner/sweep/evidence.ts';
+import { episodeInWords } from '../faults-in-words.ts';
+import type { Painter } from '../painter.ts';
+import { flow, hang, headingWidth, left, plural, widthOf } from '../terminal/text.ts';
 
 const bars = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'] as const;
 /** The chart character that represents an interval with no responses. */

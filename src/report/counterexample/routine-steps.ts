@@ -1,9 +1,9 @@
 // Finds the steps that a protocol repeats for every operation. They are recognised by their number, so that a user's own
 // protocol has nothing to declare.
 
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Reasons } from '../narration/reasons.js';
-import type { DescribedRow } from './counterexample.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Reasons } from '../narration/reasons.ts';
+import type { DescribedRow } from './counterexample.ts';
 
 /** A timeline with at most this many events is shown in full. */
 const SHORT_TIMELINE = 80;

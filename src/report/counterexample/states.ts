@@ -1,8 +1,8 @@
-import type { RunViolation } from '../../core/runner/result.js';
-import type { Status } from '../../core/sim/world.js';
-import type { Painter } from '../painter.js';
-import { tableLines } from '../terminal/table.js';
-import { flow, hang, left, plural, printable, widest, widthOf } from '../terminal/text.js';
+import type { RunViolation } from '../../core/runner/result.ts';
+import type { Status } from '../../core/sim/world.ts';
+import type { Painter } from '../painter.ts';
+import { tableLines } from '../terminal/table.ts';
+import { flow, hang, left, plural, printable, widest, widthOf } from '../terminal/text.ts';
 
 type States = readonly (readonly [name: string, status: Status | null])[];
 

@@ -1,6 +1,6 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { Painter } from '../painter.js';
-import { hang, left, printable, right, widest, widthOf, wrap } from '../terminal/text.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { Painter } from '../painter.ts';
+import { hang, left, printable, right, widest, widthOf, wrap } from '../terminal/text.ts';
 
 /** One formatted row of a timeline. */
 export interface TimelineRow {

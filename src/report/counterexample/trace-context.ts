@@ -1,8 +1,8 @@
-import type { FaultDefinition } from '../../core/faults/definition.js';
-import { faultNamed } from '../../core/faults/traits.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { ReceivedVotes } from './received-votes.js';
-import { ReplacedDisks } from './replaced-disks.js';
+import type { FaultDefinition } from '../../core/faults/definition.ts';
+import { faultNamed } from '../../core/faults/traits.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { ReceivedVotes } from './received-votes.ts';
+import { ReplacedDisks } from './replaced-disks.ts';
 
 /** The kinds of trace rows that start a handler for a reason other than a message or a timer. */
 const otherTriggers: ReadonlySet<string> = new Set(['durable', 'restart', 'resume', 'disconnect', 'must-refuse']);

@@ -1,8 +1,8 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { changeOf } from '../counterexample/disk-changes.js';
-import { clientTypeOf } from '../counterexample/message-fields.js';
-import type { Senders } from './senders.js';
-import { type Step, triggerOf } from './step.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { changeOf } from '../counterexample/disk-changes.ts';
+import { clientTypeOf } from '../counterexample/message-fields.ts';
+import type { Senders } from './senders.ts';
+import { type Step, triggerOf } from './step.ts';
 
 /** A step that another step depends on. `distance` is 1 for a direct cause, and greater for less relevant causes. */
 export interface Cause {

@@ -1,10 +1,10 @@
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { changeOf } from '../counterexample/disk-changes.js';
-import { valueInWords } from '../counterexample/states.js';
-import { endingOf } from '../faults-in-words.js';
-import { fileRecordOf, undoneIn } from '../processes/file-records.js';
-import { holds, type Sought } from './holds.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { changeOf } from '../counterexample/disk-changes.ts';
+import { valueInWords } from '../counterexample/states.ts';
+import { endingOf } from '../faults-in-words.ts';
+import { fileRecordOf, undoneIn } from '../processes/file-records.ts';
+import { holds, type Sought } from './holds.ts';
 
 /** The variables that hold a value, each with the row that wrote it there. */
 export type Holders = ReadonlyMap<string, TraceRow>;

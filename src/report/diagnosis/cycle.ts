@@ -1,8 +1,8 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import type { DescribedRow } from '../counterexample/counterexample.js';
-import { isLoopback, isTransport } from '../processes/segments.js';
-import type { Senders } from './senders.js';
-import { involves, messageTypeOf, type Step, triggerOf } from './step.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { DescribedRow } from '../counterexample/counterexample.ts';
+import { isLoopback, isTransport } from '../processes/segments.ts';
+import type { Senders } from './senders.ts';
+import { involves, messageTypeOf, type Step, triggerOf } from './step.ts';
 
 /** The occurrences of one action that keeps repeating, such as a timer expiring or a type of message being sent. */
 export interface Repeated {

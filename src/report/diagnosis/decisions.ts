@@ -1,9 +1,9 @@
-import { clientTypeOf } from '../counterexample/message-fields.js';
-import type { FaultyValue } from './faulty-value.js';
-import type { Senders } from './senders.js';
-import type { ServerHistory, Standing, ValueEvent } from './server-history.js';
-import { namesInWords } from './stall-text.js';
-import { messageOf, messageTypeOf, type Step, triggerOf } from './step.js';
+import { clientTypeOf } from '../counterexample/message-fields.ts';
+import type { FaultyValue } from './faulty-value.ts';
+import type { Senders } from './senders.ts';
+import type { ServerHistory, Standing, ValueEvent } from './server-history.ts';
+import { namesInWords } from './stall-text.ts';
+import { messageOf, messageTypeOf, type Step, triggerOf } from './step.ts';
 
 /**
  * Describes the decisions that depended on which servers had a value: its acknowledgement, the election of a leader

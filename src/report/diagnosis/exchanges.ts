@@ -1,9 +1,9 @@
 // Selects the timeline for a failed assertion in a program. Such an assertion refers to no step, and its causal chain
 // consists mostly of TCP segments, so the timeline is built from the application's own messages and output.
-import { contentOf } from '../counterexample/message-fields.js';
-import { hasError, isSegment } from '../processes/segments.js';
-import type { Disturbance } from './relevant-faults.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { contentOf } from '../counterexample/message-fields.ts';
+import { hasError, isSegment } from '../processes/segments.ts';
+import type { Disturbance } from './relevant-faults.ts';
+import { messageTypeOf, type Step, triggerOf } from './step.ts';
 
 const DISTURBANCES = ['fault', 'crash', 'restart', 'pause', 'resume'];
 /** A step that occurs more often than this is routine, such as a health check. */

@@ -1,10 +1,10 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import { changeOf } from '../counterexample/disk-changes.js';
-import { operationInWords } from '../counterexample/narrate.js';
-import { valueInWords } from '../counterexample/states.js';
-import { occurrencesIn, type Sought } from './holds.js';
-import type { Step } from './step.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import { changeOf } from '../counterexample/disk-changes.ts';
+import { operationInWords } from '../counterexample/narrate.ts';
+import { valueInWords } from '../counterexample/states.ts';
+import { occurrencesIn, type Sought } from './holds.ts';
+import type { Step } from './step.ts';
 
 /** The value that a violation concerns. */
 export interface FaultyValue extends Sought {

@@ -1,4 +1,4 @@
-import { inFull } from '../counterexample/states.js';
+import { inFull } from '../counterexample/states.ts';
 
 /** A value, and the key under which a client wrote it. The key is empty if there is only one object. */
 export interface Sought {

@@ -1,9 +1,9 @@
-import { stopsNodes } from '../../core/faults/traits.js';
-import type { FaultEpisode, Intercepted, TraceRow } from '../../core/runner/result.js';
-import { membersOf } from '../counterexample/narrate.js';
-import { replacesDisks } from '../counterexample/replaced-disks.js';
-import type { Senders } from './senders.js';
-import { type Step, triggerOf } from './step.js';
+import { stopsNodes } from '../../core/faults/traits.ts';
+import type { FaultEpisode, Intercepted, TraceRow } from '../../core/runner/result.ts';
+import { membersOf } from '../counterexample/narrate.ts';
+import { replacesDisks } from '../counterexample/replaced-disks.ts';
+import type { Senders } from './senders.ts';
+import { type Step, triggerOf } from './step.ts';
 
 /** A fault and its causal distance from the violation. A smaller distance means that the fault is more relevant. */
 export interface Disturbance {

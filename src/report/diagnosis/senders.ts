@@ -1,7 +1,7 @@
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { DescribedRow } from '../counterexample/counterexample.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { DescribedRow } from '../counterexample/counterexample.ts';
+import { messageTypeOf, type Step, triggerOf } from './step.ts';
 
 interface Passed {
   readonly step: Step;

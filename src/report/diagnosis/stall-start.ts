@@ -1,11 +1,11 @@
 // A stall is reported when the simulator stops waiting, which may be minutes after the events that explain it.
 
-import { instant } from '../../core/base/text/quantities.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import { operationInWords } from '../counterexample/narrate.js';
-import { printable } from '../terminal/text.js';
-import { stillRepeats } from './cycle.js';
-import { isCustom } from './related/observations.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import { operationInWords } from '../counterexample/narrate.ts';
+import { printable } from '../terminal/text.ts';
+import { stillRepeats } from './cycle.ts';
+import { isCustom } from './related/observations.ts';
 
 export interface StallStart {
   readonly timeUs: number;

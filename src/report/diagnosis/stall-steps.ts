@@ -1,15 +1,15 @@
 // Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
 // itself. Nothing here assumes that a message needs a reply or a retransmission.
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { Case } from '../argument/case.js';
-import { clientTypeOf } from '../counterexample/message-fields.js';
-import { isTransport } from '../processes/segments.js';
-import { namedSteps } from './anchors.js';
-import { stillRepeats } from './cycle.js';
-import { isCustom } from './related/observations.js';
-import { lostDisks, neededAmong, openDisturbances, restartAfter } from './relevant-faults.js';
-import { type RelevantStep, sliceRowsAtMost } from './slice.js';
-import type { StallStart } from './stall-start.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { Case } from '../argument/case.ts';
+import { clientTypeOf } from '../counterexample/message-fields.ts';
+import { isTransport } from '../processes/segments.ts';
+import { namedSteps } from './anchors.ts';
+import { stillRepeats } from './cycle.ts';
+import { isCustom } from './related/observations.ts';
+import { lostDisks, neededAmong, openDisturbances, restartAfter } from './relevant-faults.ts';
+import { type RelevantStep, sliceRowsAtMost } from './slice.ts';
+import type { StallStart } from './stall-start.ts';
 import {
   electionIn,
   involves,
@@ -19,7 +19,7 @@ import {
   messageTypeOf,
   type Step,
   triggerOf,
-} from './step.js';
+} from './step.ts';
 
 const STEPS_OF_STUCK_SERVER = 3;
 /** The mistake may be that of a peer, which has stopped sending what the stuck server needs. */

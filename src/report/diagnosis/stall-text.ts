@@ -1,13 +1,13 @@
-import { instant, span } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Status } from '../../core/sim/world.js';
-import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
-import { fateOf, timerInWords } from '../counterexample/narrate.js';
-import { statesTable, valueInWords } from '../counterexample/states.js';
-import type { Painter } from '../painter.js';
-import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.js';
-import { chainOf, pausesOf, type Repeated } from './cycle.js';
-import { messageTypeOf } from './step.js';
+import { instant, span } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Status } from '../../core/sim/world.ts';
+import { clientTypeOf, leavesOf } from '../counterexample/message-fields.ts';
+import { fateOf, timerInWords } from '../counterexample/narrate.ts';
+import { statesTable, valueInWords } from '../counterexample/states.ts';
+import type { Painter } from '../painter.ts';
+import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.ts';
+import { chainOf, pausesOf, type Repeated } from './cycle.ts';
+import { messageTypeOf } from './step.ts';
 
 /** The explanation of a liveness violation, as plain data. */
 export interface Stall {

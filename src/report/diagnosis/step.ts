@@ -1,8 +1,8 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import type { DescribedRow } from '../counterexample/counterexample.js';
-import { clientTypeOf, typeOf } from '../counterexample/message-fields.js';
-import { isTransport } from '../processes/segments.js';
-import { printable } from '../terminal/text.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { DescribedRow } from '../counterexample/counterexample.ts';
+import { clientTypeOf, typeOf } from '../counterexample/message-fields.ts';
+import { isTransport } from '../processes/segments.ts';
+import { printable } from '../terminal/text.ts';
 
 /**
  * One execution of a handler in the trace, consisting of the triggering event and all resulting actions. A fault also

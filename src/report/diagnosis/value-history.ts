@@ -1,16 +1,16 @@
-import type { RunViolation } from '../../core/runner/result.js';
-import type { Words } from '../counterexample/narrate.js';
-import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
-import { type TimelineRow, timelineTable } from '../counterexample/timeline.js';
-import type { Painter } from '../painter.js';
-import { printable, wrap } from '../terminal/text.js';
-import { Decisions } from './decisions.js';
-import { type FaultyValue, faultyValueOf, sampleValuesIn } from './faulty-value.js';
-import { Encodings } from './related/encodings.js';
-import type { Senders } from './senders.js';
-import { ServerHistory, STORED, type ValueEvent } from './server-history.js';
-import { namesInWords } from './stall-text.js';
-import { type Step, triggerOf } from './step.js';
+import type { RunViolation } from '../../core/runner/result.ts';
+import type { Words } from '../counterexample/narrate.ts';
+import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.ts';
+import { type TimelineRow, timelineTable } from '../counterexample/timeline.ts';
+import type { Painter } from '../painter.ts';
+import { printable, wrap } from '../terminal/text.ts';
+import { Decisions } from './decisions.ts';
+import { type FaultyValue, faultyValueOf, sampleValuesIn } from './faulty-value.ts';
+import { Encodings } from './related/encodings.ts';
+import type { Senders } from './senders.ts';
+import { ServerHistory, STORED, type ValueEvent } from './server-history.ts';
+import { namesInWords } from './stall-text.ts';
+import { type Step, triggerOf } from './step.ts';
 
 /** What each server did with a value that was lost, missed by a stale read, or applied twice. */
 export interface ValueHistory {

@@ -1,7 +1,7 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import { fateOf } from '../counterexample/narrate.js';
-import { messageTypeOf } from './step.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import { fateOf } from '../counterexample/narrate.ts';
+import { messageTypeOf } from './step.ts';
 
 /** The peers that a node's last messages did not reach at the end of a stalled run. */
 export interface Wait {

@@ -1,15 +1,15 @@
 // The figures in a table of drills. They are the protocol's main figures, as far as one fault decides them.
 
-import { missing } from '../../core/base/text/quantities.js';
-import { AVAILABLE_TIME, THROUGHPUT_NAME } from '../../core/metrics/availability/availability.js';
-import { GOODPUT } from '../../core/metrics/availability/goodput-recovery.js';
-import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import { DETECTION_TIME } from '../../core/metrics/leadership/detection.js';
-import { FAILOVER_TIME } from '../../core/metrics/leadership/leadership.js';
-import { type Metric, rankingOf } from '../../core/metrics/metric.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { checkOf, distinct, type Figure, figureOf, protocolFiguresOf, textOf } from '../main-figures.js';
-import type { Cell, Family } from '../variants/comparison.js';
+import { missing } from '../../core/base/text/quantities.ts';
+import { AVAILABLE_TIME, THROUGHPUT_NAME } from '../../core/metrics/availability/availability.ts';
+import { GOODPUT } from '../../core/metrics/availability/goodput-recovery.ts';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import { DETECTION_TIME } from '../../core/metrics/leadership/detection.ts';
+import { FAILOVER_TIME } from '../../core/metrics/leadership/leadership.ts';
+import { type Metric, rankingOf } from '../../core/metrics/metric.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { checkOf, distinct, type Figure, figureOf, protocolFiguresOf, textOf } from '../main-figures.ts';
+import type { Cell, Family } from '../variants/comparison.ts';
 
 /** These depend on how much of the run the fault takes, which says nothing about the system. */
 const OF_WHOLE_RUN = [AVAILABLE_TIME, THROUGHPUT_NAME, GOODPUT];

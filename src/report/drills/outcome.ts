@@ -1,15 +1,15 @@
 // What a drill did to the service, as read from its metrics.
 
-import { displayLabel } from '../../core/base/text/names.js';
-import { plural } from '../../core/base/text/quantities.js';
-import { ABORTS } from '../../core/metrics/availability/availability.js';
-import { LATENCY_WITHOUT_FAULTS } from '../../core/metrics/availability/operation-latency.js';
-import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import { TOTAL_OUTAGE_PER_FAULT } from '../../core/metrics/availability/total-outage.js';
-import { DETECTION_TIME } from '../../core/metrics/leadership/detection.js';
-import { FAILOVER_TIME, LEADERLESS_TIME } from '../../core/metrics/leadership/leadership.js';
-import { decidesOnce } from '../../core/metrics/protocol/ballots.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
+import { displayLabel } from '../../core/base/text/names.ts';
+import { plural } from '../../core/base/text/quantities.ts';
+import { ABORTS } from '../../core/metrics/availability/availability.ts';
+import { LATENCY_WITHOUT_FAULTS } from '../../core/metrics/availability/operation-latency.ts';
+import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import { TOTAL_OUTAGE_PER_FAULT } from '../../core/metrics/availability/total-outage.ts';
+import { DETECTION_TIME } from '../../core/metrics/leadership/detection.ts';
+import { FAILOVER_TIME, LEADERLESS_TIME } from '../../core/metrics/leadership/leadership.ts';
+import { decidesOnce } from '../../core/metrics/protocol/ballots.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
 
 /** The worst comes first. */
 export const OUTCOMES = {

@@ -1,13 +1,13 @@
 // The table of a file's drills, for the terminal, Markdown and HTML.
 
-import { printable } from '../../core/base/text/display.js';
-import type { ScenarioResult, Verdict } from '../../core/runner/result.js';
-import type { Drill } from '../../core/scenario/scenario.js';
-import type { Figure } from '../main-figures.js';
-import { type Cell, type Family, notesOnChecks } from '../variants/comparison.js';
-import { passingValuesInWords } from '../variants/passing-values.js';
-import { cellOf, drillFiguresOf, isDuringFault, titleOf } from './columns.js';
-import { metricOfHarm, OUTCOMES, type Outcome, outcomeOf } from './outcome.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { Drill } from '../../core/scenario/scenario.ts';
+import type { Figure } from '../main-figures.ts';
+import { type Cell, type Family, notesOnChecks } from '../variants/comparison.ts';
+import { passingValuesInWords } from '../variants/passing-values.ts';
+import { cellOf, drillFiguresOf, isDuringFault, titleOf } from './columns.ts';
+import { metricOfHarm, OUTCOMES, type Outcome, outcomeOf } from './outcome.ts';
 
 export interface DrillRow {
   /** The index of its scenario in the family. */

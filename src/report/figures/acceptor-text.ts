@@ -1,11 +1,11 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { TracedDisks } from '../narration/traced-disks.js';
-import { printable } from '../terminal/text.js';
-import type { TracePart } from '../traces/trace-format.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import { UNKNOWN_LOG } from './log-state.js';
-import { aligned } from './log-text.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { TracedDisks } from '../narration/traced-disks.ts';
+import { printable } from '../terminal/text.ts';
+import type { TracePart } from '../traces/trace-format.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import { UNKNOWN_LOG } from './log-state.ts';
+import { aligned } from './log-text.ts';
 
 type Ballot = { readonly round: number; readonly node: string };
 type Vote = { readonly ballot: Ballot; readonly value: string };

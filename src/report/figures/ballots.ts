@@ -1,9 +1,9 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { ClusterPicture, PicturedNode, PictureText } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { attempt } from '../counterexample/attempt.js';
-import type { Caption } from '../narration/caption.js';
-import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { ClusterPicture, PicturedNode, PictureText } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { attempt } from '../counterexample/attempt.ts';
+import type { Caption } from '../narration/caption.ts';
+import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
 import {
   colourOf,
   fitted,
@@ -17,7 +17,7 @@ import {
   slide,
   TOP,
   textAt,
-} from './slide.js';
+} from './slide.ts';
 
 const HEADLINE_Y = TOP + 22;
 const TABLE_TOP = TOP + 52;

@@ -1,11 +1,11 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { keyMoments, type SummaryPart } from '../narration/summary.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import { ballotSlide } from './ballots.js';
-import { logStateOf } from './log-state.js';
-import { logSlide, MOST_ENTRIES } from './logs.js';
-import { messageSlides } from './messages.js';
-import { storyOf } from './story.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { keyMoments, type SummaryPart } from '../narration/summary.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import { ballotSlide } from './ballots.ts';
+import { logStateOf } from './log-state.ts';
+import { logSlide, MOST_ENTRIES } from './logs.ts';
+import { messageSlides } from './messages.ts';
+import { storyOf } from './story.ts';
 
 /** An SVG picture of 1280×720 pixels, in which no text is smaller than 14 pixels. */
 export interface Figure {

@@ -1,12 +1,12 @@
-import { printable } from '../../core/base/text/display.js';
-import type { PictureColour } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { attempt } from '../counterexample/attempt.js';
-import { inFull } from '../counterexample/states.js';
-import { drawnLogOf, TracedDisks } from '../narration/traced-disks.js';
-import { cut } from '../terminal/text.js';
-import type { TracePart } from '../traces/trace-format.js';
-import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { PictureColour } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { attempt } from '../counterexample/attempt.ts';
+import { inFull } from '../counterexample/states.ts';
+import { drawnLogOf, TracedDisks } from '../narration/traced-disks.ts';
+import { cut } from '../terminal/text.ts';
+import type { TracePart } from '../traces/trace-format.ts';
+import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
 
 /** The servers' logs at one moment, limited to a range of indexes. Figures and the terminal both draw this. */
 export interface LogState {

@@ -1,9 +1,9 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { left, printable, right, widest, wrap } from '../terminal/text.js';
-import type { TracePart } from '../traces/trace-format.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import { hiddenCount, type LogState, legendOf, logStateOf, UNKNOWN_LOG } from './log-state.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { left, printable, right, widest, wrap } from '../terminal/text.ts';
+import type { TracePart } from '../traces/trace-format.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import { hiddenCount, type LogState, legendOf, logStateOf, UNKNOWN_LOG } from './log-state.ts';
 
 /** The numbers of entries to try, until the logs fit the terminal. */
 const ENTRY_COUNTS = [16, 12, 8, 4];

@@ -1,7 +1,7 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { Caption } from '../narration/caption.js';
-import { COLOURS } from '../traces/svg-text.js';
-import { hiddenCount, type LogCell, type LogState, legendOf, UNKNOWN_LOG } from './log-state.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { Caption } from '../narration/caption.ts';
+import { COLOURS } from '../traces/svg-text.ts';
+import { hiddenCount, type LogCell, type LogState, legendOf, UNKNOWN_LOG } from './log-state.ts';
 import {
   colourOf,
   fitted,
@@ -14,7 +14,7 @@ import {
   slide,
   TOP,
   textAt,
-} from './slide.js';
+} from './slide.ts';
 
 export const MOST_ENTRIES = 16;
 

@@ -1,7 +1,7 @@
-import { instant } from '../../core/base/text/quantities.js';
-import { byName } from '../faults-in-words.js';
-import { ARROW, COLOURS } from '../traces/svg-text.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { byName } from '../faults-in-words.ts';
+import { ARROW, COLOURS } from '../traces/svg-text.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
 import {
   BOTTOM,
   CAPTION_SIZES,
@@ -17,8 +17,8 @@ import {
   slide,
   TOP,
   textAt,
-} from './slide.js';
-import type { StoryArrow, StoryRow } from './story.js';
+} from './slide.ts';
+import type { StoryArrow, StoryRow } from './story.ts';
 
 const MOST_SLIDES = 9;
 const MOST_LANES = 10;

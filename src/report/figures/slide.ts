@@ -1,10 +1,10 @@
-import { printable, widthOf } from '../../core/base/text/display.js';
-import { instant } from '../../core/base/text/quantities.js';
-import type { PictureColour } from '../../core/protocol/picture.js';
-import type { Tone } from '../counterexample/timeline.js';
-import type { Caption } from '../narration/caption.js';
-import { cut, wrap } from '../terminal/text.js';
-import { COLOURS, escaped } from '../traces/svg-text.js';
+import { printable, widthOf } from '../../core/base/text/display.ts';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { PictureColour } from '../../core/protocol/picture.ts';
+import type { Tone } from '../counterexample/timeline.ts';
+import type { Caption } from '../narration/caption.ts';
+import { cut, wrap } from '../terminal/text.ts';
+import { COLOURS, escaped } from '../traces/svg-text.ts';
 
 /** Sizes in pixels. The title is above `TOP`, and the legend is below `BOTTOM`. */
 const WIDTH = 1280;

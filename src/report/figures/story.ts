@@ -1,14 +1,14 @@
-import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { attempt } from '../counterexample/attempt.js';
-import { typeOf } from '../counterexample/message-fields.js';
-import { fateOf } from '../counterexample/narrate.js';
-import { TraceContext } from '../counterexample/trace-context.js';
-import type { Caption } from '../narration/caption.js';
-import type { SummaryPart } from '../narration/summary.js';
-import { isWithin } from '../traces/trace-format.js';
-import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
-import type { Sentence } from './slide.js';
+import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { attempt } from '../counterexample/attempt.ts';
+import { typeOf } from '../counterexample/message-fields.ts';
+import { fateOf } from '../counterexample/narrate.ts';
+import { TraceContext } from '../counterexample/trace-context.ts';
+import type { Caption } from '../narration/caption.ts';
+import type { SummaryPart } from '../narration/summary.ts';
+import { isWithin } from '../traces/trace-format.ts';
+import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
+import type { Sentence } from './slide.ts';
 
 /** One row of a figure of messages. It has a caption, a message that arrives, or both. */
 export interface StoryRow extends Pick<Caption, 'timeUs' | 'text' | 'note' | 'tone' | 'nodes'> {

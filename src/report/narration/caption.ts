@@ -1,9 +1,9 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { typeOf } from '../counterexample/message-fields.js';
-import type { Words } from '../counterexample/narrate.js';
-import type { Tone } from '../counterexample/timeline.js';
-import type { TraceContext } from '../counterexample/trace-context.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { typeOf } from '../counterexample/message-fields.ts';
+import type { Words } from '../counterexample/narrate.ts';
+import type { Tone } from '../counterexample/timeline.ts';
+import type { TraceContext } from '../counterexample/trace-context.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
 
 /** A key moment of a run, as one sentence. A caption states only facts that the trace shows. */
 export interface Caption {

@@ -1,18 +1,18 @@
-import { printable } from '../../core/base/text/display.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import { wordsOf } from '../counterexample/counterexample.js';
-import { notationOf } from '../counterexample/notation.js';
-import { TraceContext } from '../counterexample/trace-context.js';
-import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.js';
-import type { Caption, Draft, Topic } from './caption.js';
-import { chosenValues, doubts, logs } from './decisions.js';
-import { drops } from './drops.js';
-import { ExplainedCaptions } from './explained-captions.js';
-import { faults } from './faults.js';
-import { leadership } from './leadership.js';
-import { normalSteps } from './normal-steps.js';
-import { outages } from './outages.js';
-import { suspicions } from './suspicions.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import { wordsOf } from '../counterexample/counterexample.ts';
+import { notationOf } from '../counterexample/notation.ts';
+import { TraceContext } from '../counterexample/trace-context.ts';
+import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.ts';
+import type { Caption, Draft, Topic } from './caption.ts';
+import { chosenValues, doubts, logs } from './decisions.ts';
+import { drops } from './drops.ts';
+import { ExplainedCaptions } from './explained-captions.ts';
+import { faults } from './faults.ts';
+import { leadership } from './leadership.ts';
+import { normalSteps } from './normal-steps.ts';
+import { outages } from './outages.ts';
+import { suspicions } from './suspicions.ts';
 
 /** Describes each coverage mark when the run first reaches it, or in a worked example, when each node does. */
 const marks: Topic = (narration) => {

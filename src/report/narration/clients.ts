@@ -1,9 +1,9 @@
-import { span } from '../../core/base/text/quantities.js';
-import type { Reply } from '../../core/models/client.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { narrate, operationInWords } from '../counterexample/narrate.js';
-import { isShortExample } from '../traces/trace-setting.js';
-import { type Draft, noteOf, type Topic } from './caption.js';
+import { span } from '../../core/base/text/quantities.ts';
+import type { Reply } from '../../core/models/client.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { narrate, operationInWords } from '../counterexample/narrate.ts';
+import { isShortExample } from '../traces/trace-setting.ts';
+import { type Draft, noteOf, type Topic } from './caption.ts';
 
 /** Follows the first client operation to its success. In a short example, it follows every operation to its end. */
 export const operations: Topic = (narration) => {

@@ -1,10 +1,10 @@
-import { transactionName } from '../../core/base/text/transaction-name.js';
-import { faultNamed } from '../../core/faults/traits.js';
-import type { PicturedMessage } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { narrate } from '../counterexample/narrate.js';
-import { inFull, valueInWords } from '../counterexample/states.js';
-import { causeOf, noteOf, type Topic } from './caption.js';
+import { transactionName } from '../../core/base/text/transaction-name.ts';
+import { faultNamed } from '../../core/faults/traits.ts';
+import type { PicturedMessage } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { narrate } from '../counterexample/narrate.ts';
+import { inFull, valueInWords } from '../counterexample/states.ts';
+import { causeOf, noteOf, type Topic } from './caption.ts';
 
 /** Captions the rows in which a node truncates its log or overwrites a committed entry with a different one. */
 export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => {

@@ -1,6 +1,6 @@
-import { typeOf } from '../counterexample/message-fields.js';
-import { isWorkedExample } from '../traces/trace-setting.js';
-import type { Topic } from './caption.js';
+import { typeOf } from '../counterexample/message-fields.ts';
+import { isWorkedExample } from '../traces/trace-setting.ts';
+import type { Topic } from './caption.ts';
 
 /**
  * The messages that a step drops. The network's random losses are too many to tell. They happen when a message is sent,

@@ -1,10 +1,10 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { narrate, type Words } from '../counterexample/narrate.js';
-import type { TimelineRow } from '../counterexample/timeline.js';
-import { plural } from '../terminal/text.js';
-import { isShortExample, type TraceSetting } from '../traces/trace-setting.js';
-import type { Caption } from './caption.js';
-import { captionsOf } from './captions.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { narrate, type Words } from '../counterexample/narrate.ts';
+import type { TimelineRow } from '../counterexample/timeline.ts';
+import { plural } from '../terminal/text.ts';
+import { isShortExample, type TraceSetting } from '../traces/trace-setting.ts';
+import type { Caption } from './caption.ts';
+import { captionsOf } from './captions.ts';
 
 /** The number of events that are described after a command. */
 const MOST_EFFECTS = 8;

@@ -1,8 +1,8 @@
-import type { Reason } from '../../core/protocol/narration/reasons.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.js';
-import { type Draft, noteOf } from './caption.js';
-import { type Reasons, reasonsOf, TONES } from './reasons.js';
+import type { Reason } from '../../core/protocol/narration/reasons.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.ts';
+import { type Draft, noteOf } from './caption.ts';
+import { type Reasons, reasonsOf, TONES } from './reasons.ts';
 
 /** After each fault, the summary of a worked example lists this many decisions of each kind for each server. */
 const EXAMPLE_ROUNDS = 8;

@@ -1,11 +1,11 @@
-import { span } from '../../core/base/text/quantities.js';
-import { faultNamed, processOf, stopsNodes } from '../../core/faults/traits.js';
-import type { Intercepted, TraceRow } from '../../core/runner/result.js';
-import { replacesDisks } from '../counterexample/replaced-disks.js';
-import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
-import { plural } from '../terminal/text.js';
-import { isWorkedExample } from '../traces/trace-setting.js';
-import { type Draft, noteOf, type Topic } from './caption.js';
+import { span } from '../../core/base/text/quantities.ts';
+import { faultNamed, processOf, stopsNodes } from '../../core/faults/traits.ts';
+import type { Intercepted, TraceRow } from '../../core/runner/result.ts';
+import { replacesDisks } from '../counterexample/replaced-disks.ts';
+import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.ts';
+import { plural } from '../terminal/text.ts';
+import { isWorkedExample } from '../traces/trace-setting.ts';
+import { type Draft, noteOf, type Topic } from './caption.ts';
 
 /** The start and end of each fault, and the crashes, restarts and pauses that faults cause. */
 export const faults: Topic = (narration) => {

@@ -1,10 +1,10 @@
-import { span } from '../../core/base/text/quantities.js';
-import { faultNamed, processOf } from '../../core/faults/traits.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { epochInWords } from '../counterexample/narrate.js';
-import { hitInWords } from '../faults-in-words.js';
-import { isWorkedExample } from '../traces/trace-setting.js';
-import { causeOf, noteOf, type Topic } from './caption.js';
+import { span } from '../../core/base/text/quantities.ts';
+import { faultNamed, processOf } from '../../core/faults/traits.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { epochInWords } from '../counterexample/narrate.ts';
+import { hitInWords } from '../faults-in-words.ts';
+import { isWorkedExample } from '../traces/trace-setting.ts';
+import { causeOf, noteOf, type Topic } from './caption.ts';
 
 /** Elections, new leaders and leaders that step down. */
 export const leadership: Topic = (narration) => {

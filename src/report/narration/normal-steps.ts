@@ -1,7 +1,7 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import { isWorkedExample, narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
-import type { Topic } from './caption.js';
-import { operations } from './clients.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { isWorkedExample, narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
+import type { Topic } from './caption.ts';
+import { operations } from './clients.ts';
 
 /** Returns the topics for the steps that a protocol takes when nothing fails, if its picture describes them. */
 export function normalSteps(trace: readonly TraceRow[], setting: TraceSetting): readonly Topic[] {

@@ -1,14 +1,14 @@
-import { printable } from '../../core/base/text/display.js';
-import { span } from '../../core/base/text/quantities.js';
-import { faultNamed } from '../../core/faults/traits.js';
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { Handler, Reason } from '../../core/protocol/narration/reasons.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { attempt } from '../counterexample/attempt.js';
-import type { Tone } from '../counterexample/timeline.js';
-import { startsHandler, TraceContext } from '../counterexample/trace-context.js';
-import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
-import { TracedDisks } from './traced-disks.js';
+import { printable } from '../../core/base/text/display.ts';
+import { span } from '../../core/base/text/quantities.ts';
+import { faultNamed } from '../../core/faults/traits.ts';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { Handler, Reason } from '../../core/protocol/narration/reasons.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { attempt } from '../counterexample/attempt.ts';
+import type { Tone } from '../counterexample/timeline.ts';
+import { startsHandler, TraceContext } from '../counterexample/trace-context.ts';
+import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
+import { TracedDisks } from './traced-disks.ts';
 
 export type Reasons = ReadonlyMap<TraceRow, Reason>;
 

@@ -1,12 +1,12 @@
-import { transactionName } from '../../core/base/text/transaction-name.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { TimelineOptions } from '../counterexample/format-timeline.js';
-import { timelineTable } from '../counterexample/timeline.js';
-import { stack } from '../terminal/text.js';
-import type { TracePart } from '../traces/trace-format.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import type { Caption } from './caption.js';
-import { captionsOf } from './captions.js';
+import { transactionName } from '../../core/base/text/transaction-name.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { TimelineOptions } from '../counterexample/format-timeline.ts';
+import { timelineTable } from '../counterexample/timeline.ts';
+import { stack } from '../terminal/text.ts';
+import type { TracePart } from '../traces/trace-format.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import type { Caption } from './caption.ts';
+import { captionsOf } from './captions.ts';
 
 export interface SummaryPart extends TracePart {
   /** Selects the captions that contain this string, ignoring case. */

@@ -1,8 +1,8 @@
-import { span } from '../../core/base/text/quantities.js';
-import type { FaultDefinition } from '../../core/faults/definition.js';
-import { faultNamed } from '../../core/faults/traits.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Draft, Narration, Topic } from './caption.js';
+import { span } from '../../core/base/text/quantities.ts';
+import type { FaultDefinition } from '../../core/faults/definition.ts';
+import { faultNamed } from '../../core/faults/traits.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Draft, Narration, Topic } from './caption.ts';
 
 /**
  * Captions the first time that a node is suspected, and compares the suspicion with the node's true state. For a

@@ -1,8 +1,8 @@
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { TracedDisk } from '../../core/protocol/narration/reasons.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { TracedDisk } from '../../core/protocol/narration/reasons.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
 
 /** The name of the log that a protocol's picture draws, if any. */
 export function drawnLogOf({ protocol: { picture, replicatedLog } }: TraceSetting): string | null {

@@ -1,6 +1,6 @@
-import type { Verdict } from '../../core/runner/result.js';
-import type { MetricComparison, ScenarioComparison } from '../results/comparison.js';
-import type { Extreme, Sighting } from './extremes.js';
+import type { Verdict } from '../../core/runner/result.ts';
+import type { MetricComparison, ScenarioComparison } from '../results/comparison.ts';
+import type { Extreme, Sighting } from './extremes.ts';
 
 /** The data that the HTML report displays for a comparison. */
 export interface ComparisonPage {

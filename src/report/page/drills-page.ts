@@ -1,9 +1,9 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { metricOfHarm } from '../drills/outcome.js';
-import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.js';
-import { familiesOf, familyFacts } from '../terminal/grid.js';
-import { scaledTimeNotes } from '../terminal/scaled-times.js';
-import type { FindExtreme, Sighting } from './extremes.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { metricOfHarm } from '../drills/outcome.ts';
+import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.ts';
+import { familiesOf, familyFacts } from '../terminal/grid.ts';
+import { scaledTimeNotes } from '../terminal/scaled-times.ts';
+import type { FindExtreme, Sighting } from './extremes.ts';
 
 /** The table of the drills of one file. */
 export interface DrillsPage extends DrillReport {

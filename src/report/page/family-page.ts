@@ -1,9 +1,9 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { hasDrills } from '../drills/table.js';
-import { familiesOf, familyFacts } from '../terminal/grid.js';
-import { scaledTimeNotes } from '../terminal/scaled-times.js';
-import { compareVariants, type VariantComparison } from '../variants/comparison.js';
-import { type FindExtreme, isExtreme, type Sighting } from './extremes.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { hasDrills } from '../drills/table.ts';
+import { familiesOf, familyFacts } from '../terminal/grid.ts';
+import { scaledTimeNotes } from '../terminal/scaled-times.ts';
+import { compareVariants, type VariantComparison } from '../variants/comparison.ts';
+import { type FindExtreme, isExtreme, type Sighting } from './extremes.ts';
 
 /** The table that compares the variants and the matrix of one file. */
 export interface FamilyPage extends VariantComparison {

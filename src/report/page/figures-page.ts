@@ -1,32 +1,32 @@
 // The figures of a scenario for the HTML report. The terminal's functions select and word them.
 
-import { joined, plural, withCommas } from '../../core/base/text/quantities.js';
-import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.js';
-import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.js';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.js';
-import { type Responses, responsesOf } from '../counterexample/responses.js';
+import { joined, plural, withCommas } from '../../core/base/text/quantities.ts';
+import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.ts';
+import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import { type Responses, responsesOf } from '../counterexample/responses.ts';
 import {
   type MeasuredRow,
   measuredRowOf,
   measuredRowsOf,
   type ServiceFigure,
   serviceFiguresOf,
-} from '../terminal/figures.js';
-import { outageSentences } from '../terminal/outages.js';
-import { type Column, columnsFor, hasFigures, supports } from '../terminal/percentiles.js';
+} from '../terminal/figures.ts';
+import { outageSentences } from '../terminal/outages.ts';
+import { type Column, columnsFor, hasFigures, supports } from '../terminal/percentiles.ts';
 import {
   blockingInWords,
   causeLines,
   decisionInWords,
   splitBrainInWords,
   suspicionsInWords,
-} from '../terminal/plain-words.js';
-import { censoredSentences, type RecoveryGroup, recoveryGroupsOf } from '../terminal/recovery.js';
-import { faultlessRequestsInWords } from '../terminal/requests.js';
-import { type Distribution, distributionsOf } from './distribution.js';
-import { type Extreme, type FindExtreme, isExtreme, type Sighting } from './extremes.js';
-import { UNWRAPPED } from './failure-page.js';
-import { namedOutage } from './named-outage.js';
+} from '../terminal/plain-words.ts';
+import { censoredSentences, type RecoveryGroup, recoveryGroupsOf } from '../terminal/recovery.ts';
+import { faultlessRequestsInWords } from '../terminal/requests.ts';
+import { type Distribution, distributionsOf } from './distribution.ts';
+import { type Extreme, type FindExtreme, isExtreme, type Sighting } from './extremes.ts';
+import { UNWRAPPED } from './failure-page.ts';
+import { namedOutage } from './named-outage.ts';
 
 export interface FiguresPage {
   readonly service: readonly Tile[];

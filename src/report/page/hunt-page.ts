@@ -1,6 +1,6 @@
-import type { Verdict } from '../../core/runner/result.js';
-import type { FailurePage } from './failure-page.js';
-import type { Order } from './order.js';
+import type { Verdict } from '../../core/runner/result.ts';
+import type { FailurePage } from './failure-page.ts';
+import type { Order } from './order.ts';
 
 /** The data that the HTML report displays for a hunt. */
 export interface HuntPage {

@@ -1,7 +1,7 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { outageInWords } from '../terminal/outages.js';
-import type { Sighting } from './extremes.js';
-import { passagesOf } from './named-seeds.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { outageInWords } from '../terminal/outages.ts';
+import type { Sighting } from './extremes.ts';
+import { passagesOf } from './named-seeds.ts';
 
 /** Returns the start of the outage that a text describes in a seed, if it describes one. */
 export function outageStartIn({ evidence, scenario }: ScenarioResult, seed: number, text: string): number | undefined {

@@ -1,5 +1,5 @@
 // Finds the seeds that the terminal's sentences name, so that a page can open them.
-import type { Sighting } from './extremes.js';
+import type { Sighting } from './extremes.ts';
 
 /** Matches `seed 3` but not `--seed 3`. If a line ends after the word, only the number is matched. */
 const MENTION = /((?<![-\w])seed \d+\b|(?<=(?<![-\w])seed\n *)\d+\b)/;

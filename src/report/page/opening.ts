@@ -1,11 +1,11 @@
-import type { Verdict } from '../../core/runner/result.js';
-import type { ComparisonPage } from './comparison-page.js';
-import type { HistoryPicture } from './history-picture.js';
-import type { HuntPage } from './hunt-page.js';
-import type { Order } from './order.js';
-import type { SweepPage } from './sweep-page.js';
+import type { Verdict } from '../../core/runner/result.ts';
+import type { ComparisonPage } from './comparison-page.ts';
+import type { HistoryPicture } from './history-picture.ts';
+import type { HuntPage } from './hunt-page.ts';
+import type { Order } from './order.ts';
+import type { SweepPage } from './sweep-page.ts';
 
-export { type CarriedModules, isEditable, type Order, type ScheduleFile } from './order.js';
+export { type CarriedModules, isEditable, type Order, type ScheduleFile } from './order.ts';
 
 /**
  * The data that is embedded in a page and read when the page loads: a single run, a sweep report, a comparison, a

@@ -1,5 +1,5 @@
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import type { ScenarioText } from '../../core/scenario/text/scenario-text.js';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import type { ScenarioText } from '../../core/scenario/text/scenario-text.ts';
 
 /** The simulation run that the HTML page executes. The fields correspond to the arguments of `replay`. */
 export interface Order extends ScenarioText {

@@ -1,8 +1,8 @@
-import { measuredLengthOf } from '../../core/metrics/metric.js';
-import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
-import { extentInWords, type ShownPeriod } from '../measured-periods.js';
-import { worstPeriodOf } from '../missed-period.js';
-import { describe, reasonsOf } from '../terminal/expectations.js';
+import { measuredLengthOf } from '../../core/metrics/metric.ts';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import { extentInWords, type ShownPeriod } from '../measured-periods.ts';
+import { worstPeriodOf } from '../missed-period.ts';
+import { describe, reasonsOf } from '../terminal/expectations.ts';
 
 /** The verdict that a page shows for one run, and its reasons in decreasing order of severity. */
 export interface ShownVerdict {

@@ -1,7 +1,7 @@
-import type { RunViolation, Verdict } from '../../core/runner/result.js';
-import type { ShownPeriod } from '../measured-periods.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
-import type { MissedBound } from './outcome.js';
+import type { RunViolation, Verdict } from '../../core/runner/result.ts';
+import type { ShownPeriod } from '../measured-periods.ts';
+import type { TraceSetting } from '../traces/trace-setting.ts';
+import type { MissedBound } from './outcome.ts';
 
 /** The maximum number of trace rows that a page embeds. */
 export const MOST_RECORDED_ROWS = 1_000_000;

@@ -1,7 +1,7 @@
-import type { RunResult, ScenarioResult } from '../../core/runner/result.js';
-import { labelOf } from '../label.js';
-import type { ComparedRow, ComparisonPage, RegressedSeed } from './comparison-page.js';
-import { extremesOf } from './extremes.js';
+import type { RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import { labelOf } from '../label.ts';
+import type { ComparedRow, ComparisonPage, RegressedSeed } from './comparison-page.ts';
+import { extremesOf } from './extremes.ts';
 
 type Compared = ComparisonPage['scenarios'][number];
 

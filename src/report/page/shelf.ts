@@ -1,5 +1,5 @@
-import type { ScenarioText } from '../../core/scenario/text/scenario-text.js';
-import type { CarriedModules } from './opening.js';
+import type { ScenarioText } from '../../core/scenario/text/scenario-text.ts';
+import type { CarriedModules } from './opening.ts';
 
 /** The data that is embedded in the playground. */
 export interface Shelf<Schema = unknown> {

@@ -1,13 +1,13 @@
-import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
-import { labelOf } from '../label.js';
-import { mainColumnsOf, perOf } from '../main-figures.js';
-import { worstPeriodOf } from '../missed-period.js';
-import type { GateRow } from '../reporters/command-report.js';
-import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
-import type { ReportContext } from '../reporters/reporter.js';
-import { skipText } from '../skipped.js';
-import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.js';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import { labelOf } from '../label.ts';
+import { mainColumnsOf, perOf } from '../main-figures.ts';
+import { worstPeriodOf } from '../missed-period.ts';
+import type { GateRow } from '../reporters/command-report.ts';
+import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.ts';
+import type { ReportContext } from '../reporters/reporter.ts';
+import { skipText } from '../skipped.ts';
+import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.ts';
 import {
   type Description,
   describe,
@@ -15,20 +15,20 @@ import {
   type Passed,
   shortSelectionOf,
   withoutCheckLines,
-} from '../terminal/expectations.js';
-import { scaledTimesOf } from '../terminal/scaled-times.js';
-import { totalsWithUnmatched } from '../terminal/summary.js';
-import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
-import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
-import type { ComparisonPage, NotableSeed } from './comparison-page.js';
-import { type DrillsPage, drillsPages } from './drills-page.js';
-import { extremesOf, type FindExtreme, type Sighting } from './extremes.js';
-import { type FailurePage, failurePage } from './failure-page.js';
-import { type FamilyPage, familyPages } from './family-page.js';
-import { allMetricsTable, type FiguresPage, type FigureTable, figuresPage } from './figures-page.js';
-import type { HuntPage } from './hunt-page.js';
-import type { Choice, Source } from './order.js';
-import { withRegressionTimes } from './regression-times.js';
+} from '../terminal/expectations.ts';
+import { scaledTimesOf } from '../terminal/scaled-times.ts';
+import { totalsWithUnmatched } from '../terminal/summary.ts';
+import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.ts';
+import { type ThresholdPlot, thresholdPlot } from '../threshold.ts';
+import type { ComparisonPage, NotableSeed } from './comparison-page.ts';
+import { type DrillsPage, drillsPages } from './drills-page.ts';
+import { extremesOf, type FindExtreme, type Sighting } from './extremes.ts';
+import { type FailurePage, failurePage } from './failure-page.ts';
+import { type FamilyPage, familyPages } from './family-page.ts';
+import { allMetricsTable, type FiguresPage, type FigureTable, figuresPage } from './figures-page.ts';
+import type { HuntPage } from './hunt-page.ts';
+import type { Choice, Source } from './order.ts';
+import { withRegressionTimes } from './regression-times.ts';
 
 export type { Choice, Source };
 

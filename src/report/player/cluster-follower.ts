@@ -1,14 +1,14 @@
-import { startsFault } from '../../core/protocol/narration/interrupted.js';
-import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.js';
-import type { ChosenPicture } from '../../core/protocol/picture-definition.js';
-import { NodeNames } from '../../core/runner/recording/node-names.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { Simulation } from '../../core/sim/simulation.js';
-import { Follower } from './follower.js';
-import { Painter } from './painter.js';
-import { Dictionary, Recording } from './recording.js';
-import type { Actor, RecordedPicture } from './tracks.js';
+import { startsFault } from '../../core/protocol/narration/interrupted.ts';
+import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.ts';
+import type { ChosenPicture } from '../../core/protocol/picture-definition.ts';
+import { NodeNames } from '../../core/runner/recording/node-names.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
+import { Follower } from './follower.ts';
+import { Painter } from './painter.ts';
+import { Dictionary, Recording } from './recording.ts';
+import type { Actor, RecordedPicture } from './tracks.ts';
 
 /** Records the state of all nodes of a simulation, and the picture that their protocol declares. */
 export class ClusterFollower {

@@ -1,5 +1,5 @@
-import { isEqual } from '../../core/sim/plain-data.js';
-import { Recording } from './recording.js';
+import { isEqual } from '../../core/sim/plain-data.ts';
+import { Recording } from './recording.ts';
 
 /**
  * Records how much of one server's log has been committed by any server. The highest commit index in the cluster is

@@ -1,19 +1,19 @@
-import type { EntryLabel, NodeLabel, PicturedNode } from '../../core/protocol/picture.js';
-import type { NodeNames } from '../../core/runner/recording/node-names.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { StoredHandle } from '../../core/sim/disk/journal.js';
-import { StoredCell } from '../../core/sim/disk/stored-cell.js';
-import { StoredLog } from '../../core/sim/disk/stored-log.js';
-import { StoredMap } from '../../core/sim/disk/stored-map.js';
-import type { NodeId } from '../../core/sim/message.js';
-import { isEqual } from '../../core/sim/plain-data.js';
-import type { Simulation } from '../../core/sim/simulation.js';
-import type { Status } from '../../core/sim/world.js';
-import { valueInWords } from '../counterexample/states.js';
-import { CommittedPrefix } from './committed-prefix.js';
-import type { Painter } from './painter.js';
-import { Dictionary, Recording } from './recording.js';
-import type { Actor } from './tracks.js';
+import type { EntryLabel, NodeLabel, PicturedNode } from '../../core/protocol/picture.ts';
+import type { NodeNames } from '../../core/runner/recording/node-names.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { StoredHandle } from '../../core/sim/disk/journal.ts';
+import { StoredCell } from '../../core/sim/disk/stored-cell.ts';
+import { StoredLog } from '../../core/sim/disk/stored-log.ts';
+import { StoredMap } from '../../core/sim/disk/stored-map.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import { isEqual } from '../../core/sim/plain-data.ts';
+import type { Simulation } from '../../core/sim/simulation.ts';
+import type { Status } from '../../core/sim/world.ts';
+import { valueInWords } from '../counterexample/states.ts';
+import { CommittedPrefix } from './committed-prefix.ts';
+import type { Painter } from './painter.ts';
+import { Dictionary, Recording } from './recording.ts';
+import type { Actor } from './tracks.ts';
 
 type Fields<T> = Record<string, Recording<T>>;
 

@@ -10,9 +10,9 @@ import type {
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
-} from '../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../core/protocol/picture-definition.js';
-import type { Status } from '../../core/sim/world.js';
+} from '../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../core/protocol/picture-definition.ts';
+import type { Status } from '../../core/sim/world.ts';
 
 const count = v.pipe(v.number(), v.safeInteger());
 const colour = v.optional(v.union([count, v.picklist(['plain', 'good', 'warn', 'bad', 'accent'])]));

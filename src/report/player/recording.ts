@@ -1,5 +1,5 @@
-import { isEqual } from '../../core/sim/plain-data.js';
-import type { Track } from './tracks.js';
+import { isEqual } from '../../core/sim/plain-data.ts';
+import type { Track } from './tracks.ts';
 
 /** A track that is still being recorded. The track is sent to the page as a plain object. */
 export class Recording<T> implements Track<T> {

@@ -1,6 +1,6 @@
-import { countUpTo } from '../../core/base/collections/sorted.js';
-import type { EntryLabel, FollowerProgress, MessageLabel, NodeLabel } from '../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../core/protocol/picture-definition.js';
+import { countUpTo } from '../../core/base/collections/sorted.ts';
+import type { EntryLabel, FollowerProgress, MessageLabel, NodeLabel } from '../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../core/protocol/picture-definition.ts';
 
 /** The results of a protocol's `picture`, as plain data. */
 export interface RecordedPicture {

@@ -1,10 +1,10 @@
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { FileRecord } from '../../core/sim/disk/file-record.js';
-import type { UndoneChange } from '../../core/sim/disk/file-store.js';
-import { holds, type Sought } from '../diagnosis/holds.js';
-import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from './file-records.js';
-import { type FileOperation, fileOperationIn, operationInWords } from './file-windows.js';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { FileRecord } from '../../core/sim/disk/file-record.ts';
+import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
+import { holds, type Sought } from '../diagnosis/holds.ts';
+import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from './file-records.ts';
+import { type FileOperation, fileOperationIn, operationInWords } from './file-windows.ts';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
 

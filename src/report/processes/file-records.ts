@@ -1,7 +1,7 @@
-import type { TraceRow } from '../../core/runner/result.js';
-import type { FileRecord } from '../../core/sim/disk/file-record.js';
-import type { UndoneChange } from '../../core/sim/disk/file-store.js';
-import { plural, printable } from '../terminal/text.js';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { FileRecord } from '../../core/sim/disk/file-record.ts';
+import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
+import { plural, printable } from '../terminal/text.ts';
 
 /** Returns the entry as a file record if it belongs to the log that stores a node's files, and null otherwise. */
 export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {

@@ -1,12 +1,12 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 
-import { instant, span } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { FilePart, FileRecord } from '../../core/sim/disk/file-record.js';
-import type { Microseconds } from '../../core/sim/message.js';
-import type { Wait } from '../../core/sim/process/programs.js';
-import { plural, printable, wrap } from '../terminal/text.js';
-import { fileRecordOf, isUnreached, pathInWords } from './file-records.js';
+import { instant, span } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { FilePart, FileRecord } from '../../core/sim/disk/file-record.ts';
+import type { Microseconds } from '../../core/sim/message.ts';
+import type { Wait } from '../../core/sim/process/programs.ts';
+import { plural, printable, wrap } from '../terminal/text.ts';
+import { fileRecordOf, isUnreached, pathInWords } from './file-records.ts';
 
 const MOST_FRAMES = 6;
 const MOST_LOSSES = 4;

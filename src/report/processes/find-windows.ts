@@ -1,17 +1,17 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
-import { faultNamed } from '../../core/faults/traits.js';
-import { DISK_WRITES } from '../../core/models/durable-writes.js';
-import type { FaultEpisode, RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { FilePart } from '../../core/sim/disk/file-record.js';
-import type { UndoneChange } from '../../core/sim/disk/file-store.js';
-import { lossesIn, pathInWords, undoneIn } from './file-records.js';
+import { faultNamed } from '../../core/faults/traits.ts';
+import { DISK_WRITES } from '../../core/models/durable-writes.ts';
+import type { FaultEpisode, RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { FilePart } from '../../core/sim/disk/file-record.ts';
+import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
+import { lossesIn, pathInWords, undoneIn } from './file-records.ts';
 import {
   type FileOperation,
   type FileWindow,
   fileOperationIn,
   operationInWords,
   type Suspect,
-} from './file-windows.js';
+} from './file-windows.ts';
 
 /** Each window costs one more run of the seed. */
 const MOST_WINDOWS = 3;

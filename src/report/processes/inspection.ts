@@ -1,10 +1,10 @@
 // What `replay --stacks`, `--export` and `--core` print.
 
-import { instant } from '../../core/base/text/quantities.js';
-import { quoted } from '../reproduce.js';
-import type { Core, Export, Inspection } from '../results/inspection.js';
-import { left, plural, printable, widest } from '../terminal/text.js';
-import { nodeLines } from './stacks.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { quoted } from '../reproduce.ts';
+import type { Core, Export, Inspection } from '../results/inspection.ts';
+import { left, plural, printable, widest } from '../terminal/text.ts';
+import { nodeLines } from './stacks.ts';
 
 const EVERYTHING = { groups: Number.POSITIVE_INFINITY, frames: Number.POSITIVE_INFINITY };
 

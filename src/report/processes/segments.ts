@@ -1,10 +1,10 @@
 // Programs that use sockets exchange TCP segments. Reports show the application's messages instead.
 
-import { bytesInWords } from '../../core/base/text/bytes.js';
-import type { Decoded } from '../../core/plugin/wire-decoder.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Sentence } from '../counterexample/narrate.js';
-import { printable } from '../terminal/text.js';
+import { bytesInWords } from '../../core/base/text/bytes.ts';
+import type { Decoded } from '../../core/plugin/wire-decoder.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Sentence } from '../counterexample/narrate.ts';
+import { printable } from '../terminal/text.ts';
 
 interface Segment {
   readonly type: string;

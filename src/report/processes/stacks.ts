@@ -1,6 +1,6 @@
-import type { Wait } from '../../core/sim/process/programs.js';
-import type { NodeStacks } from '../results/inspection.js';
-import { plural, printable } from '../terminal/text.js';
+import type { Wait } from '../../core/sim/process/programs.ts';
+import type { NodeStacks } from '../results/inspection.ts';
+import { plural, printable } from '../terminal/text.ts';
 
 /** How much of its stacks the report of a stall shows for each node. */
 const IN_A_STALL = { groups: 5, frames: 6, nodes: 5 };

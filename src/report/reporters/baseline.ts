@@ -1,12 +1,12 @@
-import { needsEverySample } from '../../core/metrics/revisions.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { dictatedFraction } from '../baseline/dictated-time.js';
-import { type ComparedRun, reportedRun, summaryIn } from '../baseline/reported-run.js';
-import { labelOf } from '../label.js';
-import type { ReportedRun } from '../results/reported-scenario.js';
-import { fields, json, scenarioChunks } from './json.js';
-import { headDocument, type JsonObject, runDocuments, scenarioDocument } from './json-report.js';
-import type { ReportContext, Reporter } from './reporter.js';
+import { needsEverySample } from '../../core/metrics/revisions.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { dictatedFraction } from '../baseline/dictated-time.ts';
+import { type ComparedRun, reportedRun, summaryIn } from '../baseline/reported-run.ts';
+import { labelOf } from '../label.ts';
+import type { ReportedRun } from '../results/reported-scenario.ts';
+import { fields, json, scenarioChunks } from './json.ts';
+import { headDocument, type JsonObject, runDocuments, scenarioDocument } from './json-report.ts';
+import type { ReportContext, Reporter } from './reporter.ts';
 
 /** A longer list takes more room than its summary. */
 const MOST_SAMPLES = 8;

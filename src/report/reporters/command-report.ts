@@ -1,7 +1,7 @@
-import type { ExpectationResult, Verdict } from '../../core/runner/result.js';
-import type { ComparisonPage } from '../page/comparison-page.js';
-import type { HuntPage } from '../page/hunt-page.js';
-import type { Painter } from '../painter.js';
+import type { ExpectationResult, Verdict } from '../../core/runner/result.ts';
+import type { ComparisonPage } from '../page/comparison-page.ts';
+import type { HuntPage } from '../page/hunt-page.ts';
+import type { Painter } from '../painter.ts';
 
 /** The result of a command that is not a sweep, such as `hunt` or `validate`, in a form that any reporter can write. */
 export interface CommandReport {

@@ -1,7 +1,7 @@
-import { displayLabel } from '../../core/base/text/names.js';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
-import { describe } from '../terminal/expectations.js';
-import { reasonOf } from '../terminal/verdict.js';
+import { displayLabel } from '../../core/base/text/names.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import { describe } from '../terminal/expectations.ts';
+import { reasonOf } from '../terminal/verdict.ts';
 
 export interface ExplainedExpectation {
   readonly expectation: ExpectationResult;

@@ -1,7 +1,7 @@
-import type { Verdict } from '../../core/runner/result.js';
-import { worstVerdict } from '../../core/verdicts/verdicts.js';
-import { plural } from '../terminal/text.js';
-import type { CheckContext, CheckReport, HistoryCase } from './reporter.js';
+import type { Verdict } from '../../core/runner/result.ts';
+import { worstVerdict } from '../../core/verdicts/verdicts.ts';
+import { plural } from '../terminal/text.ts';
+import type { CheckContext, CheckReport, HistoryCase } from './reporter.ts';
 
 /** Returns the verdicts of a history, followed by its warnings. */
 export function casesOf({ verdicts, warnings = [] }: CheckReport): readonly HistoryCase[] {

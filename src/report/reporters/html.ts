@@ -1,9 +1,9 @@
-import { pageOf } from '../page/opening.js';
-import { sweepPage } from '../page/sweep-page.js';
-import { plainPainter } from '../painter.js';
-import { printable } from '../terminal/text.js';
-import { worstOf } from './histories.js';
-import type { CheckContext, CheckReport, Reporter } from './reporter.js';
+import { pageOf } from '../page/opening.ts';
+import { sweepPage } from '../page/sweep-page.ts';
+import { plainPainter } from '../painter.ts';
+import { printable } from '../terminal/text.ts';
+import { worstOf } from './histories.ts';
+import type { CheckContext, CheckReport, Reporter } from './reporter.ts';
 
 export const html: Reporter = {
   name: 'html',

@@ -1,8 +1,8 @@
-import { jsonText } from '../../core/base/text/display.js';
-import { asStored } from '../../core/models/json.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { gateVerdict } from './gate.js';
-import { worstOf } from './histories.js';
+import { jsonText } from '../../core/base/text/display.ts';
+import { asStored } from '../../core/models/json.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { gateVerdict } from './gate.ts';
+import { worstOf } from './histories.ts';
 import {
   commandDocument,
   headDocument,
@@ -13,8 +13,8 @@ import {
   schemaVersion,
   skippedField,
   unmatchedField,
-} from './json-report.js';
-import type { CheckReport, Reporter } from './reporter.js';
+} from './json-report.ts';
+import type { CheckReport, Reporter } from './reporter.ts';
 
 export const json: Reporter = {
   name: 'json',

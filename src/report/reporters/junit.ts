@@ -1,17 +1,17 @@
-import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { scenarioVerdict } from '../../core/verdicts/verdicts.js';
-import { isAssertionResult, labelOf } from '../label.js';
-import { type MainColumn, mainColumnsOf } from '../main-figures.js';
-import { AROUND_VIOLATION, reproduceCommand } from '../reproduce.js';
-import { skipText, unmatchedSuite } from '../skipped.js';
-import { printable } from '../terminal/text.js';
-import { diagnosticText, seedsOf } from '../terminal/verdict.js';
-import type { ReportCase, ReportSuite } from './command-report.js';
-import { type ExplainedExpectation, explainedExpectations } from './expectation-reasons.js';
-import { partsOf } from './gate.js';
-import { casesOf } from './histories.js';
-import type { CheckReport, Reporter } from './reporter.js';
+import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { scenarioVerdict } from '../../core/verdicts/verdicts.ts';
+import { isAssertionResult, labelOf } from '../label.ts';
+import { type MainColumn, mainColumnsOf } from '../main-figures.ts';
+import { AROUND_VIOLATION, reproduceCommand } from '../reproduce.ts';
+import { skipText, unmatchedSuite } from '../skipped.ts';
+import { printable } from '../terminal/text.ts';
+import { diagnosticText, seedsOf } from '../terminal/verdict.ts';
+import type { ReportCase, ReportSuite } from './command-report.ts';
+import { type ExplainedExpectation, explainedExpectations } from './expectation-reasons.ts';
+import { partsOf } from './gate.ts';
+import { casesOf } from './histories.ts';
+import type { CheckReport, Reporter } from './reporter.ts';
 
 export const junit: Reporter = {
   name: 'junit',

@@ -1,22 +1,22 @@
-import { displayLabel } from '../../core/base/text/names.js';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.js';
-import { type FailureDetail, failureBlocks } from '../failure.js';
-import { labelOf } from '../label.js';
-import { type MainColumn, mainColumnsOf, perOf } from '../main-figures.js';
-import { plainPainter } from '../painter.js';
-import { skipText } from '../skipped.js';
-import { familiesOf, familyFacts } from '../terminal/grid.js';
-import { scaledTimeNotes } from '../terminal/scaled-times.js';
-import { totalsWithUnmatched } from '../terminal/summary.js';
-import { plural, printable, stack } from '../terminal/text.js';
-import { causeCell, diagnosticText, painted, seedsCell, seedsOf } from '../terminal/verdict.js';
-import type { Family } from '../variants/comparison.js';
-import type { CommandReport, GateRow } from './command-report.js';
-import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, heldLine, partsOf } from './gate.js';
-import { casesOf } from './histories.js';
-import type { CheckReport, Reporter } from './reporter.js';
+import { displayLabel } from '../../core/base/text/names.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.ts';
+import { type FailureDetail, failureBlocks } from '../failure.ts';
+import { labelOf } from '../label.ts';
+import { type MainColumn, mainColumnsOf, perOf } from '../main-figures.ts';
+import { plainPainter } from '../painter.ts';
+import { skipText } from '../skipped.ts';
+import { familiesOf, familyFacts } from '../terminal/grid.ts';
+import { scaledTimeNotes } from '../terminal/scaled-times.ts';
+import { totalsWithUnmatched } from '../terminal/summary.ts';
+import { plural, printable, stack } from '../terminal/text.ts';
+import { causeCell, diagnosticText, painted, seedsCell, seedsOf } from '../terminal/verdict.ts';
+import type { Family } from '../variants/comparison.ts';
+import type { CommandReport, GateRow } from './command-report.ts';
+import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, heldLine, partsOf } from './gate.ts';
+import { casesOf } from './histories.ts';
+import type { CheckReport, Reporter } from './reporter.ts';
 
 export const markdown: Reporter = {
   name: 'markdown',

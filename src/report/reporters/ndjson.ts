@@ -1,10 +1,10 @@
-import { jsonText } from '../../core/base/text/display.js';
-import { metricsOf } from '../../core/metrics/registry.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { CommandReport } from './command-report.js';
-import { partsOf } from './gate.js';
-import { commandDocument, headDocument, runDocument, scenarioDocument, skippedDocument } from './json-report.js';
-import type { Reporter, ReportLines } from './reporter.js';
+import { jsonText } from '../../core/base/text/display.ts';
+import { metricsOf } from '../../core/metrics/registry.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { CommandReport } from './command-report.ts';
+import { partsOf } from './gate.ts';
+import { commandDocument, headDocument, runDocument, scenarioDocument, skippedDocument } from './json-report.ts';
+import type { Reporter, ReportLines } from './reporter.ts';
 
 /**
  * Streams the report as JSON Lines: a header with the version, one line per finished run, and one line per finished

@@ -1,14 +1,14 @@
-import { baseline } from './baseline.js';
-import { csv } from './csv.js';
-import { usual } from './default-text.js';
-import { github } from './github.js';
-import { html } from './html.js';
-import { json } from './json.js';
-import { junit } from './junit.js';
-import { markdown } from './markdown.js';
-import { ndjson } from './ndjson.js';
-import type { Reporter } from './reporter.js';
-import { verbose } from './verbose.js';
+import { baseline } from './baseline.ts';
+import { csv } from './csv.ts';
+import { usual } from './default-text.ts';
+import { github } from './github.ts';
+import { html } from './html.ts';
+import { json } from './json.ts';
+import { junit } from './junit.ts';
+import { markdown } from './markdown.ts';
+import { ndjson } from './ndjson.ts';
+import type { Reporter } from './reporter.ts';
+import { verbose } from './verbose.ts';
 
 /** The reporters that `--reporter` accepts, in display order. The first reporter is the default. */
 export const reporters: readonly Reporter[] = [

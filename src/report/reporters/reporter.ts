@@ -1,12 +1,12 @@
-import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { FailureDetail } from '../failure.js';
-import type { HistoryPicture } from '../page/history-picture.js';
-import type { HuntPage } from '../page/hunt-page.js';
-import type { Choice, Source } from '../page/order.js';
-import type { Painter } from '../painter.js';
-import type { CommandReport } from './command-report.js';
-import type { JsonObject, JsonReportOptions } from './json-report.js';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { FailureDetail } from '../failure.ts';
+import type { HistoryPicture } from '../page/history-picture.ts';
+import type { HuntPage } from '../page/hunt-page.ts';
+import type { Choice, Source } from '../page/order.ts';
+import type { Painter } from '../painter.ts';
+import type { CommandReport } from './command-report.ts';
+import type { JsonObject, JsonReportOptions } from './json-report.ts';
 
 /** The context that a reporter receives with the results. */
 export interface ReportContext extends Pick<JsonReportOptions, 'provenance'> {

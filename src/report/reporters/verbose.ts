@@ -1,5 +1,5 @@
-import { textFor, usual } from './default-text.js';
-import type { Reporter } from './reporter.js';
+import { textFor, usual } from './default-text.ts';
+import type { Reporter } from './reporter.ts';
 
 export const verbose: Reporter = {
   name: 'verbose',

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../core/sim/message.js';
-import type { Wait } from '../../core/sim/process/programs.js';
+import type { Microseconds } from '../../core/sim/message.ts';
+import type { Wait } from '../../core/sim/process/programs.ts';
 
 /** One file or directory at the top of an export. */
 export interface Export {

@@ -1,7 +1,7 @@
-import type { MetricRevisions } from '../../core/metrics/metric.js';
-import type { Unit } from '../../core/metrics/statistics/statistics.js';
-import type { ExpectationResult, Verdict } from '../../core/runner/result.js';
-import type { ReplayTarget } from '../reproduce.js';
+import type { MetricRevisions } from '../../core/metrics/metric.ts';
+import type { Unit } from '../../core/metrics/statistics/statistics.ts';
+import type { ExpectationResult, Verdict } from '../../core/runner/result.ts';
+import type { ReplayTarget } from '../reproduce.ts';
 
 /** The parts of a scenario's JSON report that a comparison needs. */
 export interface ReportedScenario extends ReplayTarget {

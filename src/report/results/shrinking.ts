@@ -1,6 +1,6 @@
-import type { FaultEpisode, Intercepted, RunResult, RunViolation } from '../../core/runner/result.js';
-import type { Document } from '../../core/scenario/index.js';
-import type { FactKind } from '../../core/verdicts/table.js';
+import type { FaultEpisode, Intercepted, RunResult, RunViolation } from '../../core/runner/result.ts';
+import type { Document } from '../../core/scenario/index.ts';
+import type { FactKind } from '../../core/verdicts/table.ts';
 
 /** The single fault that a failure depends on. The run passes if this fault is removed. */
 export interface Decisive extends FaultEpisode {

@@ -1,7 +1,7 @@
-import type { Answer } from '../../core/scenario/sections/examples/answer.js';
-import { aligned } from '../figures/log-text.js';
-import type { Painter } from '../painter.js';
-import { flow, hang, printable, wrap } from './text.js';
+import type { Answer } from '../../core/scenario/sections/examples/answer.ts';
+import { aligned } from '../figures/log-text.ts';
+import type { Painter } from '../painter.ts';
+import { flow, hang, printable, wrap } from './text.ts';
 
 const LABEL_WIDTH = 10;
 /** Separates the items of a list, such as the steps of a schedule. */

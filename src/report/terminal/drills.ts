@@ -1,9 +1,9 @@
-import { type DrillReport, type DrillTable, drillReportOf } from '../drills/table.js';
-import type { Painter } from '../painter.js';
-import type { Family } from '../variants/comparison.js';
-import { tableLines } from './table.js';
-import { wrap } from './text.js';
-import { glyphOf, painted } from './verdict.js';
+import { type DrillReport, type DrillTable, drillReportOf } from '../drills/table.ts';
+import type { Painter } from '../painter.ts';
+import type { Family } from '../variants/comparison.ts';
+import { tableLines } from './table.ts';
+import { wrap } from './text.ts';
+import { glyphOf, painted } from './verdict.ts';
 
 const gap = 2;
 const REASON_INDENT = '    ';

@@ -1,8 +1,8 @@
-import { displayLabel } from '../../core/base/text/names.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import type { Counts } from '../../core/runner/run-result.js';
-import type { Painter } from '../painter.js';
-import { flow, headingWidth, printable, section, withCommas } from './text.js';
+import { displayLabel } from '../../core/base/text/names.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { Counts } from '../../core/runner/run-result.ts';
+import type { Painter } from '../painter.ts';
+import { flow, headingWidth, printable, section, withCommas } from './text.ts';
 
 /** Lists what each check examined in all seeds, such as `linearizable: read 40, write 38`. */
 export function examinedLines({ expectations, evidence }: ScenarioResult, painter: Painter, columns: number) {

@@ -1,21 +1,21 @@
-import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../core/base/text/quantities.js';
-import { AVAILABLE_TIME } from '../../core/metrics/availability/availability.js';
-import { isLatencyPart } from '../../core/metrics/availability/latency-parts.js';
-import { LOST_WRITES } from '../../core/metrics/availability/lost-writes.js';
-import { LATENCY } from '../../core/metrics/availability/operation-latency.js';
-import { START_UP_TIME } from '../../core/metrics/availability/start-up.js';
-import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.js';
-import { estimatedMeanOf, type Metric } from '../../core/metrics/metric.js';
-import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.js';
-import { wilsonInterval } from '../../core/metrics/statistics/intervals.js';
-import { totalOf, whyCensored } from '../../core/metrics/statistics/statistics.js';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.js';
-import { type Figure, protocolFiguresOf, textOf } from '../main-figures.js';
-import { metricFigure, statisticFigure } from '../metric-figures.js';
-import type { Painter } from '../painter.js';
-import { type Column, columnsFor, hasFigures, isAllCensored, supports } from './percentiles.js';
-import { tableLines } from './table.js';
-import { flow, hang, headingWidth, section, widest, widthOf, withCommas, wrap } from './text.js';
+import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../core/base/text/quantities.ts';
+import { AVAILABLE_TIME } from '../../core/metrics/availability/availability.ts';
+import { isLatencyPart } from '../../core/metrics/availability/latency-parts.ts';
+import { LOST_WRITES } from '../../core/metrics/availability/lost-writes.ts';
+import { LATENCY } from '../../core/metrics/availability/operation-latency.ts';
+import { START_UP_TIME } from '../../core/metrics/availability/start-up.ts';
+import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.ts';
+import { estimatedMeanOf, type Metric } from '../../core/metrics/metric.ts';
+import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
+import { wilsonInterval } from '../../core/metrics/statistics/intervals.ts';
+import { totalOf, whyCensored } from '../../core/metrics/statistics/statistics.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import { type Figure, protocolFiguresOf, textOf } from '../main-figures.ts';
+import { metricFigure, statisticFigure } from '../metric-figures.ts';
+import type { Painter } from '../painter.ts';
+import { type Column, columnsFor, hasFigures, isAllCensored, supports } from './percentiles.ts';
+import { tableLines } from './table.ts';
+import { flow, hang, headingWidth, section, widest, widthOf, withCommas, wrap } from './text.ts';
 
 /** The metrics that `serviceLines` prints. */
 const inServiceLines: ReadonlySet<string> = new Set([

@@ -1,11 +1,11 @@
-import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../core/base/text/quantities.js';
-import { histogramOf } from '../../core/metrics/statistics/histogram.js';
-import { wilsonInterval } from '../../core/metrics/statistics/intervals.js';
-import { whyCensored } from '../../core/metrics/statistics/statistics.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import type { Painter } from '../painter.js';
-import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
-import { seedsBeyondBounds } from './verdict.js';
+import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../core/base/text/quantities.ts';
+import { histogramOf } from '../../core/metrics/statistics/histogram.ts';
+import { wilsonInterval } from '../../core/metrics/statistics/intervals.ts';
+import { whyCensored } from '../../core/metrics/statistics/statistics.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { Painter } from '../painter.ts';
+import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.ts';
+import { seedsBeyondBounds } from './verdict.ts';
 
 /**
  * The minimum number of samples for a histogram. With fewer samples, a histogram adds nothing to the table of

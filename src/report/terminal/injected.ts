@@ -1,9 +1,9 @@
-import { instant } from '../../core/base/text/quantities.js';
-import { processOf } from '../../core/faults/traits.js';
-import type { FaultEpisode, RunResult, ScenarioResult } from '../../core/runner/result.js';
-import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.js';
-import type { Painter } from '../painter.js';
-import { flow, hang, headingWidth, printable, section, widthOf } from './text.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { processOf } from '../../core/faults/traits.ts';
+import type { FaultEpisode, RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.ts';
+import type { Painter } from '../painter.ts';
+import { flow, hang, headingWidth, printable, section, widthOf } from './text.ts';
 
 /** Lists the faults of each run with their targets and times, and the faults that never fired. */
 export function injectedLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {

@@ -1,19 +1,19 @@
 // Sentences that say what the figures of a sweep mean.
 
-import { duration, span } from '../../core/base/text/quantities.js';
-import { faultOf } from '../../core/faults/traits.js';
-import { AVAILABLE_TIME } from '../../core/metrics/availability/availability.js';
-import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.js';
-import { BALLOTS_TO_DECIDE } from '../../core/metrics/protocol/ballots.js';
-import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../core/metrics/protocol/detectors.js';
-import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { metricFigure, statisticFigure } from '../metric-figures.js';
-import type { Painter } from '../painter.js';
-import { outageSentences } from './outages.js';
-import { faultlessRequestsInWords } from './requests.js';
-import { headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
+import { duration, span } from '../../core/base/text/quantities.ts';
+import { faultOf } from '../../core/faults/traits.ts';
+import { AVAILABLE_TIME } from '../../core/metrics/availability/availability.ts';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.ts';
+import { BALLOTS_TO_DECIDE } from '../../core/metrics/protocol/ballots.ts';
+import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../core/metrics/protocol/detectors.ts';
+import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { metricFigure, statisticFigure } from '../metric-figures.ts';
+import type { Painter } from '../painter.ts';
+import { outageSentences } from './outages.ts';
+import { faultlessRequestsInWords } from './requests.ts';
+import { headingWidth, plural, printable, section, withCommas, wrap } from './text.ts';
 
 const DAY_US = 86_400_000_000;
 

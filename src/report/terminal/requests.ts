@@ -1,7 +1,7 @@
-import { figure } from '../../core/base/text/quantities.js';
-import { NO_FAULT } from '../../core/metrics/metric.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { withCommas } from './text.js';
+import { figure } from '../../core/base/text/quantities.ts';
+import { NO_FAULT } from '../../core/metrics/metric.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { withCommas } from './text.ts';
 
 interface Totals {
   readonly answered: number;

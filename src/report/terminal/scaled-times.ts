@@ -1,7 +1,7 @@
-import { duration } from '../../core/base/text/quantities.js';
-import { asDuration, asRange } from '../../core/base/text/written-durations.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { flow, printable, wrap } from './text.js';
+import { duration } from '../../core/base/text/quantities.ts';
+import { asDuration, asRange } from '../../core/base/text/written-durations.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { flow, printable, wrap } from './text.ts';
 
 /** Clients with the same timeout are listed by name up to this number, and counted beyond it. */
 const MOST_NAMES = 3;

@@ -1,11 +1,11 @@
 // Prints the remarks on the scenarios that appear only in a table, each once for its file.
 
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { labelOf } from '../label.js';
-import type { Painter } from '../painter.js';
-import { thresholdLines } from '../threshold.js';
-import { notesLast, warningLines } from './remarks.js';
-import { hang, printable, wrap } from './text.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { labelOf } from '../label.ts';
+import type { Painter } from '../painter.ts';
+import { thresholdLines } from '../threshold.ts';
+import { notesLast, warningLines } from './remarks.ts';
+import { hang, printable, wrap } from './text.ts';
 
 interface Remark {
   readonly result: ScenarioResult;

@@ -1,11 +1,11 @@
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { comparedVerdict } from '../../core/verdicts/verdicts.js';
-import { labelOf } from '../label.js';
-import { mainColumnsOf } from '../main-figures.js';
-import type { Painter } from '../painter.js';
-import { tableLines } from './table.js';
-import { cut, left, printable, widest, wrap } from './text.js';
-import { badge, causeCell, seedsCell, totalsInWords, verdictLine } from './verdict.js';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { comparedVerdict } from '../../core/verdicts/verdicts.ts';
+import { labelOf } from '../label.ts';
+import { mainColumnsOf } from '../main-figures.ts';
+import type { Painter } from '../painter.ts';
+import { tableLines } from './table.ts';
+import { cut, left, printable, widest, wrap } from './text.ts';
+import { badge, causeCell, seedsCell, totalsInWords, verdictLine } from './verdict.ts';
 
 /** A column of figures moves to another table before the names of the scenarios become narrower than this. */
 const NARROWEST_NAME = 24;

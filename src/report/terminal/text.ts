@@ -1,6 +1,6 @@
-import { harmless, isWide, printable, widthOf } from '../../core/base/text/display.js';
-import { plural, withCommas } from '../../core/base/text/quantities.js';
-import { withoutSecrets } from '../../core/base/text/secrets.js';
+import { harmless, isWide, printable, widthOf } from '../../core/base/text/display.ts';
+import { plural, withCommas } from '../../core/base/text/quantities.ts';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
 
 export { plural, printable, widthOf, withCommas };
 

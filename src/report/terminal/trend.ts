@@ -1,8 +1,8 @@
-import { type Bound, figure, joined, missing } from '../../core/base/text/quantities.js';
-import type { Statistics } from '../../core/runner/result.js';
-import { statisticParts } from '../metric-figures.js';
-import { tableLines } from './table.js';
-import { plural, printable } from './text.js';
+import { type Bound, figure, joined, missing } from '../../core/base/text/quantities.ts';
+import type { Statistics } from '../../core/runner/result.ts';
+import { statisticParts } from '../metric-figures.ts';
+import { tableLines } from './table.ts';
+import { plural, printable } from './text.ts';
 
 /** The result of one scenario in one sweep. */
 export interface TrendPoint {

@@ -1,9 +1,9 @@
 // Prints the checks that got no verdict.
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.js';
-import { briefLineText, groupedByReason } from '../../core/verdicts/unchecked.js';
-import { labelOf } from '../label.js';
-import type { Painter } from '../painter.js';
-import { headingWidth, printable, section, wrap } from './text.js';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import { briefLineText, groupedByReason } from '../../core/verdicts/unchecked.ts';
+import { labelOf } from '../label.ts';
+import type { Painter } from '../painter.ts';
+import { headingWidth, printable, section, wrap } from './text.ts';
 
 const INDENT = '  ';
 

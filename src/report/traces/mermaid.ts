@@ -1,8 +1,8 @@
-import { printable } from '../../core/base/text/display.js';
-import { withoutSecrets } from '../../core/base/text/secrets.js';
-import { shortened } from '../../core/base/text/shorten.js';
-import { type Arrow, cutNote, diagramTime, type Item, sequenceOf } from './sequence.js';
-import type { TraceFormat } from './trace-format.js';
+import { printable } from '../../core/base/text/display.ts';
+import { withoutSecrets } from '../../core/base/text/secrets.ts';
+import { shortened } from '../../core/base/text/shorten.ts';
+import { type Arrow, cutNote, diagramTime, type Item, sequenceOf } from './sequence.ts';
+import type { TraceFormat } from './trace-format.ts';
 
 const MOST_ITEMS = 600;
 /** Mermaid's default `maxTextSize` is 50,000 characters. The rest is reserved for the last two lines. */

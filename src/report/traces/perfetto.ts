@@ -1,12 +1,12 @@
-import { jsonText } from '../../core/base/text/display.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { wordsOf } from '../counterexample/counterexample.js';
-import { typeOf } from '../counterexample/message-fields.js';
-import { narrate, operationInWords, type Words } from '../counterexample/narrate.js';
-import { notationOf } from '../counterexample/notation.js';
-import { hitInWords } from '../faults-in-words.js';
-import { rowsWithin, type TraceFormat } from './trace-format.js';
-import type { TraceSetting } from './trace-setting.js';
+import { jsonText } from '../../core/base/text/display.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { wordsOf } from '../counterexample/counterexample.ts';
+import { typeOf } from '../counterexample/message-fields.ts';
+import { narrate, operationInWords, type Words } from '../counterexample/narrate.ts';
+import { notationOf } from '../counterexample/notation.ts';
+import { hitInWords } from '../faults-in-words.ts';
+import { rowsWithin, type TraceFormat } from './trace-format.ts';
+import type { TraceSetting } from './trace-setting.ts';
 
 /**
  * An event in the Trace Event Format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU

@@ -1,14 +1,14 @@
-import { printable } from '../../core/base/text/display.js';
-import { instant } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { describeEvents } from '../counterexample/counterexample.js';
-import { contentOf, typeOf } from '../counterexample/message-fields.js';
-import { fateOf } from '../counterexample/narrate.js';
-import { type Notation, notationOf } from '../counterexample/notation.js';
-import type { Tone } from '../counterexample/timeline.js';
-import { byName } from '../faults-in-words.js';
-import { isWithin, type TracePart } from './trace-format.js';
-import type { TraceSetting } from './trace-setting.js';
+import { printable } from '../../core/base/text/display.ts';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { describeEvents } from '../counterexample/counterexample.ts';
+import { contentOf, typeOf } from '../counterexample/message-fields.ts';
+import { fateOf } from '../counterexample/narrate.ts';
+import { type Notation, notationOf } from '../counterexample/notation.ts';
+import type { Tone } from '../counterexample/timeline.ts';
+import { byName } from '../faults-in-words.ts';
+import { isWithin, type TracePart } from './trace-format.ts';
+import type { TraceSetting } from './trace-setting.ts';
 
 /** One copy of a message. A duplicated message has one arrow per copy. */
 export interface Arrow {

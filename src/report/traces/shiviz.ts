@@ -1,8 +1,8 @@
-import { printable } from '../../core/base/text/display.js';
-import { wordsOf } from '../counterexample/counterexample.js';
-import { narrate } from '../counterexample/narrate.js';
-import { notationOf } from '../counterexample/notation.js';
-import { rowsWithin, type TraceFormat } from './trace-format.js';
+import { printable } from '../../core/base/text/display.ts';
+import { wordsOf } from '../counterexample/counterexample.ts';
+import { narrate } from '../counterexample/narrate.ts';
+import { notationOf } from '../counterexample/notation.ts';
+import { rowsWithin, type TraceFormat } from './trace-format.ts';
 
 type Clock = Readonly<Record<string, number>>;
 

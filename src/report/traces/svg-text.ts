@@ -1,5 +1,5 @@
-import { printable } from '../../core/base/text/display.js';
-import type { Tone } from '../counterexample/timeline.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { Tone } from '../counterexample/timeline.ts';
 
 /** The font is monospaced, so that the width of a text is known without measuring it. */
 export const FONT = "Menlo, Consolas, 'DejaVu Sans Mono', monospace";

@@ -1,8 +1,8 @@
-import { widthOf } from '../../core/base/text/display.js';
-import { shortened } from '../../core/base/text/shorten.js';
-import { type Arrow, diagramTime, type Item, type Sequence, sequenceOf } from './sequence.js';
-import { ARROW, COLOURS, escaped, FONT } from './svg-text.js';
-import type { TraceFormat } from './trace-format.js';
+import { widthOf } from '../../core/base/text/display.ts';
+import { shortened } from '../../core/base/text/shorten.ts';
+import { type Arrow, diagramTime, type Item, type Sequence, sequenceOf } from './sequence.ts';
+import { ARROW, COLOURS, escaped, FONT } from './svg-text.ts';
+import type { TraceFormat } from './trace-format.ts';
 
 const MOST_ITEMS = 3000;
 

@@ -1,5 +1,5 @@
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { TraceSetting } from './trace-setting.js';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { TraceSetting } from './trace-setting.ts';
 
 /** The part of a run to export. The default is the whole run. */
 export interface TracePart {

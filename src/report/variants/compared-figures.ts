@@ -1,11 +1,11 @@
 // Selects the rows of figures for the table of variants, which has room for more than the main figures.
 
-import { printable } from '../../core/base/text/display.js';
-import { CLIENT_OUTAGE } from '../../core/metrics/availability/outage-metrics.js';
-import { boundsOn } from '../../core/metrics/statistics/bounds.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { distinct, type Figure, figureOf, misleads, protocolFiguresOf, rankedFiguresOf } from '../main-figures.js';
-import { otherMetricsOf } from '../terminal/figures.js';
+import { printable } from '../../core/base/text/display.ts';
+import { CLIENT_OUTAGE } from '../../core/metrics/availability/outage-metrics.ts';
+import { boundsOn } from '../../core/metrics/statistics/bounds.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { distinct, type Figure, figureOf, misleads, protocolFiguresOf, rankedFiguresOf } from '../main-figures.ts';
+import { otherMetricsOf } from '../terminal/figures.ts';
 
 export interface ComparedFigures {
   readonly figures: readonly Figure[];

@@ -1,6 +1,6 @@
-import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.js';
-import type { Model } from '../../core/models/model.js';
-import type { HistoryFile } from './readers/normalise/normaliser.js';
+import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.ts';
+import type { Model } from '../../core/models/model.ts';
+import type { HistoryFile } from './readers/normalise/normaliser.ts';
 
 /** The file operations that are needed to check a history. */
 export interface HistoryFiles {

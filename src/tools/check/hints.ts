@@ -1,12 +1,12 @@
-import { quotedText } from '../../core/base/text/commands.js';
-import { type ConditionVerdict, checkHistory } from '../../core/checkers/check-history.js';
-import { mayReturn } from '../../core/histories/recognise.js';
-import { canonicalText } from '../../core/models/json.js';
-import type { Json, Model } from '../../core/models/model.js';
-import { modelNamed } from '../../core/models/registry.js';
-import type { HistoryEvent } from '../../core/workloads/history.js';
-import type { CheckOptions } from './options.js';
-import type { ColumnHistory } from './readers/column-history.js';
+import { quotedText } from '../../core/base/text/commands.ts';
+import { type ConditionVerdict, checkHistory } from '../../core/checkers/check-history.ts';
+import { mayReturn } from '../../core/histories/recognise.ts';
+import { canonicalText } from '../../core/models/json.ts';
+import type { Json, Model } from '../../core/models/model.ts';
+import { modelNamed } from '../../core/models/registry.ts';
+import type { HistoryEvent } from '../../core/workloads/history.ts';
+import type { CheckOptions } from './options.ts';
+import type { ColumnHistory } from './readers/column-history.ts';
 
 interface Checked {
   readonly history: ColumnHistory;

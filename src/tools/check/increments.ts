@@ -1,7 +1,7 @@
-import { type ConditionVerdict, checkHistory, type HistoryCheckOptions } from '../../core/checkers/check-history.js';
-import { countersWithTotals } from '../../core/models/counter.js';
-import type { Model } from '../../core/models/model.js';
-import type { History } from '../../core/workloads/history.js';
+import { type ConditionVerdict, checkHistory, type HistoryCheckOptions } from '../../core/checkers/check-history.ts';
+import { countersWithTotals } from '../../core/models/counter.ts';
+import type { Model } from '../../core/models/model.ts';
+import type { History } from '../../core/workloads/history.ts';
 
 /** Whether a condition compares the results of updates with those of the model. */
 export function comparesResults(condition: string): boolean {

@@ -1,11 +1,11 @@
-import type { Model } from '../../core/models/model.js';
-import { isBuiltIn, modelWith } from '../../core/models/origin.js';
-import type { Turn } from '../../core/runner/turns.js';
-import type { JobControl } from '../../operations/workers/jobs/job.js';
-import type { HistoryFiles } from './files.js';
-import { OperationsCheck } from './operations-check.js';
-import type { CheckOptions, CheckProgress } from './options.js';
-import type { CheckedHistory, HistoryPicture } from './report/histories/index.js';
+import type { Model } from '../../core/models/model.ts';
+import { isBuiltIn, modelWith } from '../../core/models/origin.ts';
+import type { Turn } from '../../core/runner/turns.ts';
+import type { JobControl } from '../../operations/workers/jobs/job.ts';
+import type { HistoryFiles } from './files.ts';
+import { OperationsCheck } from './operations-check.ts';
+import type { CheckOptions, CheckProgress } from './options.ts';
+import type { CheckedHistory, HistoryPicture } from './report/histories/index.ts';
 
 export interface CheckHistoryInput {
   readonly modelFile: string;

@@ -1,7 +1,7 @@
-import { knownNamesText } from '../../core/histories/fields.js';
-import type { HistoryWarning } from '../../core/histories/warnings.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { HistoryFile } from './readers/normalise/normaliser.js';
+import { knownNamesText } from '../../core/histories/fields.ts';
+import type { HistoryWarning } from '../../core/histories/warnings.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { HistoryFile } from './readers/normalise/normaliser.ts';
 
 /** What a check found, and what it needed from the file. */
 interface Reading {

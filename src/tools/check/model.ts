@@ -1,7 +1,7 @@
-import { dedicatedConditions } from '../../core/checkers/conditions/registry.js';
-import type { TransactionModel } from '../../core/checkers/transactions/index.js';
-import { flatCasAdvice } from '../../core/histories/operation-events.js';
-import type { ParsedEvent } from '../../core/histories/parsed-event.js';
+import { dedicatedConditions } from '../../core/checkers/conditions/registry.ts';
+import type { TransactionModel } from '../../core/checkers/transactions/index.ts';
+import { flatCasAdvice } from '../../core/histories/operation-events.ts';
+import type { ParsedEvent } from '../../core/histories/parsed-event.ts';
 import {
   appendsToLists,
   areTransactions,
@@ -10,13 +10,13 @@ import {
   malformedOperation,
   misspeltOperation,
   recogniseModel,
-} from '../../core/histories/recognise.js';
-import type { Model } from '../../core/models/model.js';
-import { models } from '../../core/models/registry.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { OperationsCheck } from './operations-check.js';
-import type { CheckOptions } from './options.js';
-import { TransactionsCheck } from './transactions-check.js';
+} from '../../core/histories/recognise.ts';
+import type { Model } from '../../core/models/model.ts';
+import { models } from '../../core/models/registry.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { OperationsCheck } from './operations-check.ts';
+import type { CheckOptions } from './options.ts';
+import { TransactionsCheck } from './transactions-check.ts';
 
 /** The model of a history, and the condition that is checked by default. */
 export interface AskedModel {

@@ -1,10 +1,10 @@
 // A history in which every update, or every read, has failed satisfies almost any condition.
 
-import { sequential } from '../../core/checkers/conditions/sequential.js';
-import { OK, type TransactionLog, WRITE } from '../../core/checkers/transactions/transaction-log.js';
-import type { HistoryWarning } from '../../core/histories/warnings.js';
-import type { Model } from '../../core/models/model.js';
-import type { History, HistoryEvent } from '../../core/workloads/history.js';
+import { sequential } from '../../core/checkers/conditions/sequential.ts';
+import { OK, type TransactionLog, WRITE } from '../../core/checkers/transactions/transaction-log.ts';
+import type { HistoryWarning } from '../../core/histories/warnings.ts';
+import type { Model } from '../../core/models/model.ts';
+import type { History, HistoryEvent } from '../../core/workloads/history.ts';
 
 type Access = 'update' | 'read';
 

@@ -1,32 +1,32 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { version } from '../../core/base/version.js';
-import { checkBank } from '../../core/checkers/check-bank.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { version } from '../../core/base/version.ts';
+import { checkBank } from '../../core/checkers/check-bank.ts';
 import {
   type ConditionVerdict,
   checkHistory,
   conditionNames,
   type HistoryCheckOptions,
   refusalOf,
-} from '../../core/checkers/check-history.js';
-import { comparingResults, IgnoredResults } from '../../core/checkers/ignored-results.js';
-import { MalformedHistory } from '../../core/checkers/linearizability/index.js';
-import { transactionModels } from '../../core/checkers/transactions/index.js';
-import { flatCasAdvice, OperationEvents } from '../../core/histories/operation-events.js';
-import type { ParsedEvent } from '../../core/histories/parsed-event.js';
-import { haveKeysInValues, mayReturn } from '../../core/histories/recognise.js';
-import { UsedValues } from '../../core/histories/used-values.js';
-import type { HistoryWarning } from '../../core/histories/warnings.js';
-import type { Balances } from '../../core/models/bank.js';
-import { isRecord } from '../../core/models/json.js';
-import type { Json, Model } from '../../core/models/model.js';
-import { modelNamed } from '../../core/models/registry.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { HistoryEvent } from '../../core/workloads/history.js';
-import type { CheckReport } from '../../report/index.js';
-import { eventualConditionOf, hintsOf, stateFrom } from './hints.js';
-import { checkTotals, comparesResults } from './increments.js';
-import { warningsOf, withCauses } from './misreading.js';
-import { CHECKING_REFUSALS, unsuccessfulOperations } from './no-success.js';
+} from '../../core/checkers/check-history.ts';
+import { comparingResults, IgnoredResults } from '../../core/checkers/ignored-results.ts';
+import { MalformedHistory } from '../../core/checkers/linearizability/index.ts';
+import { transactionModels } from '../../core/checkers/transactions/index.ts';
+import { flatCasAdvice, OperationEvents } from '../../core/histories/operation-events.ts';
+import type { ParsedEvent } from '../../core/histories/parsed-event.ts';
+import { haveKeysInValues, mayReturn } from '../../core/histories/recognise.ts';
+import { UsedValues } from '../../core/histories/used-values.ts';
+import type { HistoryWarning } from '../../core/histories/warnings.ts';
+import type { Balances } from '../../core/models/bank.ts';
+import { isRecord } from '../../core/models/json.ts';
+import type { Json, Model } from '../../core/models/model.ts';
+import { modelNamed } from '../../core/models/registry.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { HistoryEvent } from '../../core/workloads/history.ts';
+import type { CheckReport } from '../../report/index.ts';
+import { eventualConditionOf, hintsOf, stateFrom } from './hints.ts';
+import { checkTotals, comparesResults } from './increments.ts';
+import { warningsOf, withCauses } from './misreading.ts';
+import { CHECKING_REFUSALS, unsuccessfulOperations } from './no-success.ts';
 import {
   budgetOf,
   type CheckHooks,
@@ -36,9 +36,9 @@ import {
   initialOf,
   memoryOf,
   totalOf,
-} from './options.js';
-import { ColumnHistory } from './readers/column-history.js';
-import type { HistoryFile } from './readers/normalise/normaliser.js';
+} from './options.ts';
+import { ColumnHistory } from './readers/column-history.ts';
+import type { HistoryFile } from './readers/normalise/normaliser.ts';
 import {
   type CheckedHistory,
   Excerpt,
@@ -48,11 +48,11 @@ import {
   historyReport,
   pictureOf,
   shownEvents,
-} from './report/histories/index.js';
-import type { JudgedHistory } from './report/warnings.js';
-import { renumbered, usesClientOrder } from './ties.js';
-import { sortedByTime } from './time-order.js';
-import { unusedOptions } from './unused-options.js';
+} from './report/histories/index.ts';
+import type { JudgedHistory } from './report/warnings.ts';
+import { renumbered, usesClientOrder } from './ties.ts';
+import { sortedByTime } from './time-order.ts';
+import { unusedOptions } from './unused-options.ts';
 
 /** The limit on the total number of steps across all searches. Reaching this limit takes about ten seconds. */
 const DEFAULT_BUDGET = 100_000_000;

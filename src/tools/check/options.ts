@@ -1,8 +1,8 @@
-import type { Standing } from '../../core/checkers/linearizability/index.js';
-import type { Json } from '../../core/models/model.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { parseInteger } from '../../operations/workers/jobs/seeds/seeds.js';
-import { EdnReader } from './readers/records/edn.js';
+import type { Standing } from '../../core/checkers/linearizability/index.ts';
+import type { Json } from '../../core/models/model.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { parseInteger } from '../../operations/workers/jobs/seeds/seeds.ts';
+import { EdnReader } from './readers/records/edn.ts';
 
 /** The flags of `splitbrain check` that decide what is checked. */
 export interface CheckOptions {

@@ -1,6 +1,6 @@
-import type { ConditionVerdict } from '../../core/checkers/check-history.js';
-import { sessionLevels } from '../../core/checkers/transactions/index.js';
-import type { ColumnHistory } from './readers/column-history.js';
+import type { ConditionVerdict } from '../../core/checkers/check-history.ts';
+import { sessionLevels } from '../../core/checkers/transactions/index.ts';
+import type { ColumnHistory } from './readers/column-history.ts';
 
 const BY_CLIENT_ORDER: readonly string[] = [
   'sequential',

@@ -1,7 +1,7 @@
-import type { Instant } from '../../core/histories/parsed-event.js';
-import { ColumnHistory } from './readers/column-history.js';
-import type { HistoryFile } from './readers/normalise/normaliser.js';
-import { compareInstants } from './readers/normalise/times.js';
+import type { Instant } from '../../core/histories/parsed-event.ts';
+import { ColumnHistory } from './readers/column-history.ts';
+import type { HistoryFile } from './readers/normalise/normaliser.ts';
+import { compareInstants } from './readers/normalise/times.ts';
 
 /**
  * Sorts the events by their times. Each process keeps its own order, and so does a tie.

@@ -1,5 +1,5 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { version } from '../../core/base/version.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { version } from '../../core/base/version.ts';
 import {
   type Anomaly,
   anomalyNamed,
@@ -12,17 +12,17 @@ import {
   sessionLevels,
   TransactionLog,
   type TransactionModel,
-} from '../../core/checkers/transactions/index.js';
-import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { CheckReport } from '../../report/index.js';
-import { warningsOf } from './misreading.js';
-import { unsuccessfulTransactions } from './no-success.js';
-import { budgetOf, type CheckOptions, choice } from './options.js';
-import type { HistoryFile } from './readers/normalise/normaliser.js';
-import { type CheckedTransactions, transactionsDocument, transactionsReport } from './report/transactions/index.js';
-import type { JudgedHistory } from './report/warnings.js';
-import { usesClientOrder } from './ties.js';
+} from '../../core/checkers/transactions/index.ts';
+import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { CheckReport } from '../../report/index.ts';
+import { warningsOf } from './misreading.ts';
+import { unsuccessfulTransactions } from './no-success.ts';
+import { budgetOf, type CheckOptions, choice } from './options.ts';
+import type { HistoryFile } from './readers/normalise/normaliser.ts';
+import { type CheckedTransactions, transactionsDocument, transactionsReport } from './report/transactions/index.ts';
+import type { JudgedHistory } from './report/warnings.ts';
+import { usesClientOrder } from './ties.ts';
 
 /** Finds the isolation levels that a history violates, and checks whether the history satisfies the requested level. */
 export class TransactionsCheck {

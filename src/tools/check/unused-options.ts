@@ -1,7 +1,7 @@
-import type { Model } from '../../core/models/model.js';
-import { isBuiltIn } from '../../core/models/origin.js';
-import { CHECKING_REFUSALS } from './no-success.js';
-import type { CheckOptions } from './options.js';
+import type { Model } from '../../core/models/model.ts';
+import { isBuiltIn } from '../../core/models/origin.ts';
+import { CHECKING_REFUSALS } from './no-success.ts';
+import type { CheckOptions } from './options.ts';
 
 const IGNORING_INITIAL = ['constant-total', 'eventual-convergence', 'monotonic-writes'];
 /** These conditions cannot interpret the state of a user's model. */

@@ -5,12 +5,12 @@ import {
   pooledDifference,
   pValueOf,
   unpairedDifference,
-} from '../../core/metrics/statistics/difference.js';
-import { histogramOf } from '../../core/metrics/statistics/histogram.js';
-import { toleranceOfWhole } from '../../report/baseline/dictated-time.js';
-import type { MetricComparison } from '../../report/results/comparison.js';
-import type { Series } from './series.js';
-import { exceedsTolerance } from './tolerance.js';
+} from '../../core/metrics/statistics/difference.ts';
+import { histogramOf } from '../../core/metrics/statistics/histogram.ts';
+import { toleranceOfWhole } from '../../report/baseline/dictated-time.ts';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import type { Series } from './series.ts';
+import { exceedsTolerance } from './tolerance.ts';
 
 /**
  * The significance level, which is the probability that chance alone makes a comparison report a significant change in

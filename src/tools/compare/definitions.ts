@@ -1,9 +1,9 @@
 // Decides whether two releases measured a metric in the same way.
 
-import { faultNamed } from '../../core/faults/traits.js';
-import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../core/metrics/revisions.js';
-import { summaryIn } from '../../report/baseline/reported-run.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
+import { faultNamed } from '../../core/faults/traits.ts';
+import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../core/metrics/revisions.ts';
+import { summaryIn } from '../../report/baseline/reported-run.ts';
+import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.ts';
 
 /** With `close` definitions, a worse value is a regression, but a better one may be due to the definition. */
 export type Agreement = 'same' | 'close' | 'different';

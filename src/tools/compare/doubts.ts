@@ -1,12 +1,12 @@
 // Decides about important figures that seem worse than their tolerance allows, although the change is not significant.
 
-import { metricsOf } from '../../core/metrics/registry.js';
-import type { SeedRange } from '../../core/scenario/scenario.js';
-import type { MetricComparison } from '../../report/results/comparison.js';
-import type { ReportedScenario } from '../../report/results/reported-scenario.js';
-import { chanceOfChange, relativeErrorOf } from './compare-metric.js';
-import { isListed, type Series, seriesOf } from './series.js';
-import { exceedsTolerance } from './tolerance.js';
+import { metricsOf } from '../../core/metrics/registry.ts';
+import type { SeedRange } from '../../core/scenario/scenario.ts';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import type { ReportedScenario } from '../../report/results/reported-scenario.ts';
+import { chanceOfChange, relativeErrorOf } from './compare-metric.ts';
+import { isListed, type Series, seriesOf } from './series.ts';
+import { exceedsTolerance } from './tolerance.ts';
 
 /** At most this fraction of the comparisons of an unchanged system has an undecided figure. */
 const DOUBT_LEVEL = 0.02;

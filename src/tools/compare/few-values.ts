@@ -1,10 +1,10 @@
 // Decides when values that are too few for a statistical test need not make a comparison inconclusive.
 
-import { mean } from '../../core/metrics/statistics/difference.js';
-import { dictatedFraction, toleranceOfWhole } from '../../report/baseline/dictated-time.js';
-import { summaryIn } from '../../report/baseline/reported-run.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
-import { exceedsTolerance } from './tolerance.js';
+import { mean } from '../../core/metrics/statistics/difference.ts';
+import { dictatedFraction, toleranceOfWhole } from '../../report/baseline/dictated-time.ts';
+import { summaryIn } from '../../report/baseline/reported-run.ts';
+import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.ts';
+import { exceedsTolerance } from './tolerance.ts';
 
 /** A steady metric's frequency changes by less than this factor. */
 const FACTOR = 2;

@@ -1,10 +1,10 @@
 // A change may move time or messages from one part of a total to another. That harms nobody unless the total grows.
 
-import { metricsOf } from '../../core/metrics/registry.js';
-import type { MetricComparison } from '../../report/results/comparison.js';
-import type { ReportedScenario } from '../../report/results/reported-scenario.js';
-import { isListed } from './series.js';
-import { exceedsTolerance, type Tolerance } from './tolerance.js';
+import { metricsOf } from '../../core/metrics/registry.ts';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import type { ReportedScenario } from '../../report/results/reported-scenario.ts';
+import { isListed } from './series.ts';
+import { exceedsTolerance, type Tolerance } from './tolerance.ts';
 
 const TOTALS: ReadonlyMap<string, string | undefined> = new Map(
   metricsOf({}).map(({ name, partOf }) => [name, partOf]),

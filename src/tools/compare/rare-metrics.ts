@@ -1,11 +1,11 @@
 // Tests a metric that few seeds have. Other random draws alone often move such a metric by more than its tolerance.
 
-import { dictatedFraction } from '../../report/baseline/dictated-time.js';
-import { summaryIn } from '../../report/baseline/reported-run.js';
-import type { ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
-import { chanceOfChange, hasPairs, seemsWorse } from './compare-metric.js';
-import { withAllRuns } from './doubts.js';
-import { type Series, seriesOf, valuesOf } from './series.js';
+import { dictatedFraction } from '../../report/baseline/dictated-time.ts';
+import { summaryIn } from '../../report/baseline/reported-run.ts';
+import type { ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.ts';
+import { chanceOfChange, hasPairs, seemsWorse } from './compare-metric.ts';
+import { withAllRuns } from './doubts.ts';
+import { type Series, seriesOf, valuesOf } from './series.ts';
 
 /** About this fraction of the comparisons of an unchanged system is inconclusive because of a rare metric. */
 export const RARE_LEVEL = 0.01;

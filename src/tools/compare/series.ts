@@ -1,14 +1,14 @@
-import { isSameIfUnmasked } from '../../core/base/text/secrets.js';
-import { isLatency, LATENCY } from '../../core/metrics/availability/operation-latency.js';
-import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import { metricsOf } from '../../core/metrics/registry.js';
-import { mean } from '../../core/metrics/statistics/difference.js';
-import type { Unit } from '../../core/metrics/statistics/statistics.js';
-import { abortReasons } from '../../protocols/commit/shared/abort-reasons.js';
-import { dictatedFraction } from '../../report/baseline/dictated-time.js';
-import { summaryIn } from '../../report/baseline/reported-run.js';
-import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
-import { agreementOn, isUpgrade } from './definitions.js';
+import { isSameIfUnmasked } from '../../core/base/text/secrets.ts';
+import { isLatency, LATENCY } from '../../core/metrics/availability/operation-latency.ts';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import { metricsOf } from '../../core/metrics/registry.ts';
+import { mean } from '../../core/metrics/statistics/difference.ts';
+import type { Unit } from '../../core/metrics/statistics/statistics.ts';
+import { abortReasons } from '../../protocols/commit/shared/abort-reasons.ts';
+import { dictatedFraction } from '../../report/baseline/dictated-time.ts';
+import { summaryIn } from '../../report/baseline/reported-run.ts';
+import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.ts';
+import { agreementOn, isUpgrade } from './definitions.ts';
 
 /** Two sets of independent values, each keyed by seed. */
 export interface Series {

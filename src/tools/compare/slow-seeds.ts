@@ -1,10 +1,10 @@
 // Tests whether a minority of seeds has become much slower. Such seeds raise the variance as well as the mean, so a
 // t-test overlooks them.
 
-import type { MetricComparison } from '../../report/results/comparison.js';
-import { ALPHA, compareMetric, type MetricPlan } from './compare-metric.js';
-import { type Series, SLOW_SEEDS } from './series.js';
-import type { WorseSeed } from './worse-seeds.js';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import { ALPHA, compareMetric, type MetricPlan } from './compare-metric.ts';
+import { type Series, SLOW_SEEDS } from './series.ts';
+import type { WorseSeed } from './worse-seeds.ts';
 
 /** The tests of means are two-sided, so they spend only half of `ALPHA` on regressions. This test gets the rest. */
 const LEVEL = ALPHA / 2;

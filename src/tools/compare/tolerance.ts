@@ -1,10 +1,10 @@
-import type { Unit } from '../../core/base/text/quantities.js';
-import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.js';
-import { suggestName } from '../../core/options/synonyms.js';
-import { TOLERANCE } from '../../core/options/tolerance.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { MetricComparison } from '../../report/results/comparison.js';
-import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
+import type { Unit } from '../../core/base/text/quantities.ts';
+import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
+import { suggestName } from '../../core/options/synonyms.ts';
+import { TOLERANCE } from '../../core/options/tolerance.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.ts';
 
 /** Returns the allowed regression of a metric, as a fraction of its baseline value. */
 export type Tolerance = (metric: string) => number;

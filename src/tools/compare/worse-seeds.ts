@@ -1,8 +1,8 @@
 // Finds single seeds that became much worse. A comparison of means overlooks a rare stall.
 
-import { summaryIn } from '../../report/baseline/reported-run.js';
-import type { MetricComparison } from '../../report/results/comparison.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
+import { summaryIn } from '../../report/baseline/reported-run.ts';
+import type { MetricComparison } from '../../report/results/comparison.ts';
+import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.ts';
 
 /** A seed is much worse if its worst sample is more than this many times the worst sample of the whole baseline. */
 const FACTOR = 2;

@@ -1,10 +1,10 @@
-import type { Interruptible } from '../../core/runner/turns.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { Answer } from '../../core/scenario/sections/examples/answer.js';
-import { Exploration } from './exploration.js';
-import { answerOf } from './goals/answer-of.js';
-import { AN_OUTCOME, type Question, THE_STATE } from './search/search-goal.js';
-import { Unexplorable } from './unexplorable.js';
+import type { Interruptible } from '../../core/runner/turns.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Answer } from '../../core/scenario/sections/examples/answer.ts';
+import { Exploration } from './exploration.ts';
+import { answerOf } from './goals/answer-of.ts';
+import { AN_OUTCOME, type Question, THE_STATE } from './search/search-goal.ts';
+import { Unexplorable } from './unexplorable.ts';
 
 export type { Answer };
 

@@ -1,8 +1,8 @@
-import { plural } from '../../core/base/text/quantities.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { hasFastSyncs } from './goals/outcome-plan.js';
-import type { ExplorationResult } from './result.js';
-import { AN_OUTCOME } from './search/search-goal.js';
+import { plural } from '../../core/base/text/quantities.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { hasFastSyncs } from './goals/outcome-plan.ts';
+import type { ExplorationResult } from './result.ts';
+import { AN_OUTCOME } from './search/search-goal.ts';
 
 /** Lists the kinds of event that a search allowed, and those that it never tried. */
 export function budgetsInWords(

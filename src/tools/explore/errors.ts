@@ -1,9 +1,9 @@
 // The messages that say why a scenario cannot be explored, or why a search stopped trusting its snapshots.
 
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { passesTime } from '../../core/scenario/text/step-syntax.js';
-import { Divergence } from './replay/replay.js';
-import { RUN_OR_HUNT, Unexplorable } from './unexplorable.js';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { passesTime } from '../../core/scenario/text/step-syntax.ts';
+import { Divergence } from './replay/replay.ts';
+import { RUN_OR_HUNT, Unexplorable } from './unexplorable.ts';
 
 /** @throws Unexplorable if the scenario depends on more than the order of events */
 export function refuseTimed({ protocol, options, network, steps }: Scenario): void {

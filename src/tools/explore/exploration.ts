@@ -1,24 +1,24 @@
-import type { Operation } from '../../core/models/model.js';
-import type { Interruptible } from '../../core/runner/turns.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { coverageOf } from './coverage/coverage.js';
-import { nondeterministic } from './errors.js';
-import { crossCheck } from './passes/cross-check.js';
-import { playExample } from './passes/example.js';
-import { withoutSnapshots } from './passes/fallback.js';
-import { confirmFinding, confirmOutcomes } from './passes/found-runs.js';
-import { searchLevels } from './passes/levels.js';
-import { checkOrder, unorderedProperties } from './passes/order-check.js';
-import { searchOtherStarts } from './passes/other-starts.js';
-import { findingOf, initialProgress, type Pass, type Progress } from './passes/progress.js';
-import { withFinalReplays } from './passes/sampled-replays.js';
-import { type Setup, setupOf } from './passes/setup.js';
-import { Divergence } from './replay/replay.js';
-import type { Coverage, ExplorationResult, Standing } from './result.js';
-import { resultOf } from './result-of.js';
-import { answeredCommands } from './search/observations.js';
-import type { Question } from './search/search-goal.js';
-import { Unexplorable } from './unexplorable.js';
+import type { Operation } from '../../core/models/model.ts';
+import type { Interruptible } from '../../core/runner/turns.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { coverageOf } from './coverage/coverage.ts';
+import { nondeterministic } from './errors.ts';
+import { crossCheck } from './passes/cross-check.ts';
+import { playExample } from './passes/example.ts';
+import { withoutSnapshots } from './passes/fallback.ts';
+import { confirmFinding, confirmOutcomes } from './passes/found-runs.ts';
+import { searchLevels } from './passes/levels.ts';
+import { checkOrder, unorderedProperties } from './passes/order-check.ts';
+import { searchOtherStarts } from './passes/other-starts.ts';
+import { findingOf, initialProgress, type Pass, type Progress } from './passes/progress.ts';
+import { withFinalReplays } from './passes/sampled-replays.ts';
+import { type Setup, setupOf } from './passes/setup.ts';
+import { Divergence } from './replay/replay.ts';
+import type { Coverage, ExplorationResult, Standing } from './result.ts';
+import { resultOf } from './result-of.ts';
+import { answeredCommands } from './search/observations.ts';
+import type { Question } from './search/search-goal.ts';
+import { Unexplorable } from './unexplorable.ts';
 
 /**
  * Runs bounded model checking on one scenario, as a sequence of passes. The search uses snapshots of the nodes, and

@@ -1,12 +1,12 @@
-import type { PropertyContext, PropertyDefinition } from '../../core/checkers/property.js';
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import { STEP_US } from '../../core/runner/steps/scheduled-step.js';
-import type { ExplorePlan, Scenario } from '../../core/scenario/scenario.js';
-import { clientsIn } from '../../core/scenario/sections/examples/steps.js';
-import type { NodeId } from '../../core/sim/message.js';
-import type { Distribution } from '../../core/sim/random/distribution.js';
-import { constant } from '../../core/sim/random/distributions.js';
-import { outcomePlanOf } from './goals/outcome-plan.js';
+import type { PropertyContext, PropertyDefinition } from '../../core/checkers/property.ts';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import { STEP_US } from '../../core/runner/steps/scheduled-step.ts';
+import type { ExplorePlan, Scenario } from '../../core/scenario/scenario.ts';
+import { clientsIn } from '../../core/scenario/sections/examples/steps.ts';
+import type { NodeId } from '../../core/sim/message.ts';
+import type { Distribution } from '../../core/sim/random/distribution.ts';
+import { constant } from '../../core/sim/random/distributions.ts';
+import { outcomePlanOf } from './goals/outcome-plan.ts';
 
 /**
  * Adapts a scenario for exploration. The protocol, nodes, workload and safety properties are kept, but the search

@@ -1,7 +1,7 @@
-import { nothingLost } from '../../core/checkers/nothing-lost.js';
-import { nothingSkipped, nothingSkippedSoFar } from '../../core/checkers/nothing-skipped.js';
-import { isWrittenByUser } from '../../core/runner/checks/check-traits.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
+import { nothingLost } from '../../core/checkers/nothing-lost.ts';
+import { nothingSkipped, nothingSkippedSoFar } from '../../core/checkers/nothing-skipped.ts';
+import { isWrittenByUser } from '../../core/runner/checks/check-traits.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
 
 const GAPS: ReadonlyMap<string, string> = new Map([
   [nothingLost.name, `${nothingLost.name}: a search has no final reads`],

@@ -1,13 +1,13 @@
 // The first level of a search, in which one client sends every operation of the workload in turn.
 
-import type { Operation } from '../../core/models/model.js';
-import type { Interruptible } from '../../core/runner/turns.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { commandsInTurn } from '../../core/workloads/explored-commands.js';
-import { Exploration } from './exploration.js';
-import type { Coverage, Standing } from './result.js';
-import type { Question } from './search/search-goal.js';
-import { Unexplorable } from './unexplorable.js';
+import type { Operation } from '../../core/models/model.ts';
+import type { Interruptible } from '../../core/runner/turns.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { commandsInTurn } from '../../core/workloads/explored-commands.ts';
+import { Exploration } from './exploration.ts';
+import type { Coverage, Standing } from './result.ts';
+import type { Question } from './search/search-goal.ts';
+import { Unexplorable } from './unexplorable.ts';
 
 /** A search that has ended the exploration, or else the coverage that the main search adds to its own. */
 export type InTurn = { readonly decisive: Exploration } | Pick<Coverage, 'inTurn'>;

@@ -1,17 +1,17 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import type { SeedRun } from '../../core/runner/run.js';
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import type { ExplorePlan } from '../../core/scenario/scenario.js';
-import type { Job, ModuleStateWatcher, StopCause } from '../../operations/workers/jobs/job.js';
-import { withPlainStates } from '../../operations/workers/jobs/record.js';
-import { Exploration } from './exploration.js';
-import { scheduledScenario } from './explored-scenario.js';
-import { searchInTurn } from './in-turn.js';
-import { playSchedule, ScheduleMismatch } from './replay/play.js';
-import type { Coverage, ExplorationResult, FoundRun, Standing } from './result.js';
-import { foundByWalks, takeWalks, WalkTally, withWalks } from './sampling.js';
-import type { Question } from './search/search-goal.js';
-import { Unexplorable } from './unexplorable.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { SeedRun } from '../../core/runner/run.ts';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import type { ExplorePlan } from '../../core/scenario/scenario.ts';
+import type { Job, ModuleStateWatcher, StopCause } from '../../operations/workers/jobs/job.ts';
+import { withPlainStates } from '../../operations/workers/jobs/record.ts';
+import { Exploration } from './exploration.ts';
+import { scheduledScenario } from './explored-scenario.ts';
+import { searchInTurn } from './in-turn.ts';
+import { playSchedule, ScheduleMismatch } from './replay/play.ts';
+import type { Coverage, ExplorationResult, FoundRun, Standing } from './result.ts';
+import { foundByWalks, takeWalks, WalkTally, withWalks } from './sampling.ts';
+import type { Question } from './search/search-goal.ts';
+import { Unexplorable } from './unexplorable.ts';
 
 /** The intermediate state of an exploration. */
 export interface ExploreState {

@@ -1,7 +1,7 @@
-import { faultOf } from '../../core/faults/traits.js';
-import type { ExplorePlan, Scenario } from '../../core/scenario/scenario.js';
-import { timedProperties, violatedSafety } from './explored-scenario.js';
-import { AN_OUTCOME } from './search/search-goal.js';
+import { faultOf } from '../../core/faults/traits.ts';
+import type { ExplorePlan, Scenario } from '../../core/scenario/scenario.ts';
+import { timedProperties, violatedSafety } from './explored-scenario.ts';
+import { AN_OUTCOME } from './search/search-goal.ts';
 
 /** Lists the parts of a scenario that an exploration within `plan` does not check, with one phrase for each. */
 export function outOfScope(scenario: Scenario, plan: ExplorePlan): readonly string[] {

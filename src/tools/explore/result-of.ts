@@ -1,12 +1,12 @@
-import { withPlainStates } from '../../operations/workers/jobs/record.js';
-import { clusterOf, outcomesOf } from './goals/outcome-plan.js';
-import { verdictOfSearch } from './goals/verdict.js';
-import { reproduce } from './passes/found-runs.js';
-import { hasSettledAll } from './passes/open-outcomes.js';
-import { findingOf, type Progress } from './passes/progress.js';
-import type { Setup } from './passes/setup.js';
-import type { Coverage, ExplorationResult, SearchedOutcomes } from './result.js';
-import { AN_OUTCOME } from './search/search-goal.js';
+import { withPlainStates } from '../../operations/workers/jobs/record.ts';
+import { clusterOf, outcomesOf } from './goals/outcome-plan.ts';
+import { verdictOfSearch } from './goals/verdict.ts';
+import { reproduce } from './passes/found-runs.ts';
+import { hasSettledAll } from './passes/open-outcomes.ts';
+import { findingOf, type Progress } from './passes/progress.ts';
+import type { Setup } from './passes/setup.ts';
+import type { Coverage, ExplorationResult, SearchedOutcomes } from './result.ts';
+import { AN_OUTCOME } from './search/search-goal.ts';
 
 /** Plays the runs that the passes have found, and gives the verdict. */
 export function resultOf(setup: Setup, progress: Progress, coverage: Coverage): ExplorationResult {

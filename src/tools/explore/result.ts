@@ -1,12 +1,12 @@
-import type { Operation } from '../../core/models/model.js';
-import type { ServerView } from '../../core/protocol/examples.js';
-import type { Verdict } from '../../core/runner/result.js';
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import type { ExplorePlan } from '../../core/scenario/scenario.js';
-import type { UncheckedProperty } from '../../core/verdicts/unchecked.js';
-import type { PlayedRun } from './replay/play.js';
-import type { Finding } from './search/search.js';
-import type { Question } from './search/search-goal.js';
+import type { Operation } from '../../core/models/model.ts';
+import type { ServerView } from '../../core/protocol/examples.ts';
+import type { Verdict } from '../../core/runner/result.ts';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import type { ExplorePlan } from '../../core/scenario/scenario.ts';
+import type { UncheckedProperty } from '../../core/verdicts/unchecked.ts';
+import type { PlayedRun } from './replay/play.ts';
+import type { Finding } from './search/search.ts';
+import type { Question } from './search/search-goal.ts';
 
 /** The number of states and the depth that a search has reached so far. */
 export interface Standing {

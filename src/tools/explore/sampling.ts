@@ -1,16 +1,16 @@
-import { plural } from '../../core/base/text/quantities.js';
-import type { Schedule } from '../../core/runner/steps/schedule.js';
-import type { Interruptible } from '../../core/runner/turns.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { randomStream } from '../../core/sim/random/random.js';
-import { exploredScenario, requestedScenario, scheduledScenario } from './explored-scenario.js';
-import { gapsWithoutFinalReads, needsFinalReads, withoutFinalReads } from './final-reads.js';
-import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
-import { shortened } from './replay/shorten.js';
-import { mayNeedTimelyTimers, withTimelyTimers } from './replay/timely.js';
-import type { Coverage, FoundRun } from './result.js';
-import { PartitionWalk } from './search/partition-walk.js';
-import { RandomWalk } from './search/random-walk.js';
+import { plural } from '../../core/base/text/quantities.ts';
+import type { Schedule } from '../../core/runner/steps/schedule.ts';
+import type { Interruptible } from '../../core/runner/turns.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { randomStream } from '../../core/sim/random/random.ts';
+import { exploredScenario, requestedScenario, scheduledScenario } from './explored-scenario.ts';
+import { gapsWithoutFinalReads, needsFinalReads, withoutFinalReads } from './final-reads.ts';
+import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.ts';
+import { shortened } from './replay/shorten.ts';
+import { mayNeedTimelyTimers, withTimelyTimers } from './replay/timely.ts';
+import type { Coverage, FoundRun } from './result.ts';
+import { PartitionWalk } from './search/partition-walk.ts';
+import { RandomWalk } from './search/random-walk.ts';
 
 /** Setting up a run costs about as much as this many steps. */
 const SETUP_STEPS = 20;

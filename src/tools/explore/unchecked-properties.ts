@@ -1,11 +1,11 @@
 // What a search has not checked: the usual checks, less those that it has watched.
 
-import { isWrittenByUser } from '../../core/runner/checks/check-traits.js';
-import { whyOmitted } from '../../core/runner/unchecked/reasons.js';
-import { entryFor, expectedChecks, isExempt } from '../../core/runner/unchecked/unchecked.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import type { UncheckedProperty } from '../../core/verdicts/unchecked.js';
-import { timedProperties } from './explored-scenario.js';
+import { isWrittenByUser } from '../../core/runner/checks/check-traits.ts';
+import { whyOmitted } from '../../core/runner/unchecked/reasons.ts';
+import { entryFor, expectedChecks, isExempt } from '../../core/runner/unchecked/unchecked.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { UncheckedProperty } from '../../core/verdicts/unchecked.ts';
+import { timedProperties } from './explored-scenario.ts';
 
 const NO_TIME = { cause: 'no-time', reason: 'explore does not model time' } as const;
 

@@ -1,16 +1,16 @@
-import { asInvoked, PROGRAM, replayFileCommand } from '../../core/base/text/commands.js';
-import { duration } from '../../core/base/text/quantities.js';
-import type { Diagnostic } from '../../core/runner/result.js';
-import { findingName, seedsVerdict } from '../../core/verdicts/verdicts.js';
-import { forbiddenMarkOf } from '../../operations/workers/jobs/shrink/forbidden-marks.js';
-import { type Painter, plainPainter } from '../../report/painter.js';
-import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.js';
-import { byVerdict, gateLines, isShownAfterPass, placeOf } from '../../report/reporters/gate.js';
-import { codeColumns, escaped, fenced, folded } from '../../report/reporters/markdown.js';
-import { quoted } from '../../report/reproduce.js';
-import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
-import { diagnosticText, glyphOf, HOW_TO_DENY } from '../../report/terminal/verdict.js';
-import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression, StopFinding } from './generate/result.js';
+import { asInvoked, PROGRAM, replayFileCommand } from '../../core/base/text/commands.ts';
+import { duration } from '../../core/base/text/quantities.ts';
+import type { Diagnostic } from '../../core/runner/result.ts';
+import { findingName, seedsVerdict } from '../../core/verdicts/verdicts.ts';
+import { forbiddenMarkOf } from '../../operations/workers/jobs/shrink/forbidden-marks.ts';
+import { type Painter, plainPainter } from '../../report/painter.ts';
+import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.ts';
+import { byVerdict, gateLines, isShownAfterPass, placeOf } from '../../report/reporters/gate.ts';
+import { codeColumns, escaped, fenced, folded } from '../../report/reporters/markdown.ts';
+import { quoted } from '../../report/reproduce.ts';
+import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.ts';
+import { diagnosticText, glyphOf, HOW_TO_DENY } from '../../report/terminal/verdict.ts';
+import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression, StopFinding } from './generate/result.ts';
 
 const REGRESSION_OUTCOMES = {
   pass: 'no longer fails',

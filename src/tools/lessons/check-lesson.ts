@@ -1,15 +1,15 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import { checkedProperties } from '../../core/runner/checks/observers.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { takenOverScenario } from '../explore/explored-scenario.js';
-import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
-import { checkPause } from './check-pause.js';
-import { examine } from './examine.js';
-import { type Exercise, type Lesson, type Puzzle, type Step, solved } from './lesson.js';
-import { picturesOf } from './picture-text.js';
-import { attemptOf, scenarioOfPuzzle } from './puzzle.js';
-import { type Line, type RunSummary, saysSo, scenarioOf, seedOf, summaryOf, timesOf } from './witness.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import { checkedProperties } from '../../core/runner/checks/observers.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { takenOverScenario } from '../explore/explored-scenario.ts';
+import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.ts';
+import { checkPause } from './check-pause.ts';
+import { examine } from './examine.ts';
+import { type Exercise, type Lesson, type Puzzle, type Step, solved } from './lesson.ts';
+import { picturesOf } from './picture-text.ts';
+import { attemptOf, scenarioOfPuzzle } from './puzzle.ts';
+import { type Line, type RunSummary, saysSo, scenarioOf, seedOf, summaryOf, timesOf } from './witness.ts';
 
 /** A claim in a lesson and whether it is true. */
 export interface LessonProblem {

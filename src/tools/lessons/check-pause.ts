@@ -1,8 +1,8 @@
-import { instant } from '../../core/base/text/quantities.js';
-import { type Block, leavesIn, momentsIn } from './blocks.js';
-import type { LessonProblem } from './check-lesson.js';
-import type { PictureText } from './picture-text.js';
-import { hasWords } from './witness.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { type Block, leavesIn, momentsIn } from './blocks.ts';
+import type { LessonProblem } from './check-lesson.ts';
+import type { PictureText } from './picture-text.ts';
+import { hasWords } from './witness.ts';
 
 /** The number of lines of the picture that an error quotes. */
 const QUOTED_LINES = 8;

@@ -1,11 +1,11 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import type { ScenarioText } from '../../core/scenario/text/scenario-text.js';
-import { commandVerdict } from '../../core/verdicts/verdicts.js';
-import { diagnosticText } from '../../report/terminal/verdict.js';
-import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.js';
-import { sweep } from './sweep.js';
-import { LESSON_FILE } from './witness.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioText } from '../../core/scenario/text/scenario-text.ts';
+import { commandVerdict } from '../../core/verdicts/verdicts.ts';
+import { diagnosticText } from '../../report/terminal/verdict.ts';
+import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.ts';
+import { sweep } from './sweep.ts';
+import { LESSON_FILE } from './witness.ts';
 
 /** The combined result of running every seed and variant of an exercise. */
 export interface Mark {

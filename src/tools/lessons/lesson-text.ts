@@ -1,7 +1,7 @@
-import type { Painter } from '../../report/painter.js';
-import { tableLines } from '../../report/terminal/table.js';
-import { paragraph, printable } from '../../report/terminal/text.js';
-import { type Block, type Part, textOf } from './blocks.js';
+import type { Painter } from '../../report/painter.ts';
+import { tableLines } from '../../report/terminal/table.ts';
+import { paragraph, printable } from '../../report/terminal/text.ts';
+import { type Block, type Part, textOf } from './blocks.ts';
 
 /** Formats blocks for a terminal, with an empty line between them. */
 export function blockLines(blocks: readonly Block[], columns: number, painter: Painter): readonly string[] {

@@ -1,5 +1,5 @@
-import type { CarriedModules } from '../../report/page/opening.js';
-import { type Block, type Image, leavesIn, type Part, textOf } from './blocks.js';
+import type { CarriedModules } from '../../report/page/opening.ts';
+import { type Block, type Image, leavesIn, type Part, textOf } from './blocks.ts';
 
 /** A parsed lesson. A lesson is plain data so that it can be embedded in a web page. */
 export interface Lesson {

@@ -1,5 +1,5 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { type Block, type Part, textOf } from './blocks.js';
+import { type Block, type Part, textOf } from './blocks.ts';
 
 /** Interprets a link whose target starts with `#`. */
 export type AnchorReader = (link: {

@@ -1,13 +1,13 @@
-import type { ClusterPicture } from '../../core/protocol/picture.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import { SteppedRun } from '../../core/runner/stepped-run.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { FAULT } from '../../core/sim/events/event.js';
-import { pictureOf } from '../../protocols/pictures.js';
-import { valueInWords } from '../../report/counterexample/states.js';
-import { ClusterFollower } from '../../report/player/cluster-follower.js';
-import { type Actor, latestFields, valueAt } from '../../report/player/tracks.js';
-import { seedOf } from './witness.js';
+import type { ClusterPicture } from '../../core/protocol/picture.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import { SteppedRun } from '../../core/runner/stepped-run.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { FAULT } from '../../core/sim/events/event.ts';
+import { pictureOf } from '../../protocols/pictures.ts';
+import { valueInWords } from '../../report/counterexample/states.ts';
+import { ClusterFollower } from '../../report/player/cluster-follower.ts';
+import { type Actor, latestFields, valueAt } from '../../report/player/tracks.ts';
+import { seedOf } from './witness.ts';
 
 /** What the player shows at one moment. */
 export interface PictureText {

@@ -1,22 +1,22 @@
-import { instant } from '../../core/base/text/quantities.js';
-import { transactionName } from '../../core/base/text/transaction-name.js';
-import type { Request } from '../../core/models/client.js';
-import type { PicturedMessage } from '../../core/protocol/picture.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { COMMANDS, type Verb } from '../../core/scenario/text/step-syntax.js';
-import { attempt } from '../../report/counterexample/attempt.js';
-import { wordsOf } from '../../report/counterexample/counterexample.js';
-import { contentOf } from '../../report/counterexample/message-fields.js';
-import { notationOf } from '../../report/counterexample/notation.js';
-import { hitInWords } from '../../report/faults-in-words.js';
-import { requestInWords } from '../../report/narration/clients.js';
-import { effectsOf } from '../../report/narration/effects.js';
-import { printable } from '../../report/terminal/text.js';
-import { narratorContextOf } from '../../report/traces/trace-setting.js';
-import type { PendingMessage } from '../explore/interactive/position.js';
-import type { Attempt } from './puzzle.js';
-import { sentenceOf } from './sentences.js';
-import { logLines, sectionLines, separated, stateLines } from './state-text.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import { transactionName } from '../../core/base/text/transaction-name.ts';
+import type { Request } from '../../core/models/client.ts';
+import type { PicturedMessage } from '../../core/protocol/picture.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { COMMANDS, type Verb } from '../../core/scenario/text/step-syntax.ts';
+import { attempt } from '../../report/counterexample/attempt.ts';
+import { wordsOf } from '../../report/counterexample/counterexample.ts';
+import { contentOf } from '../../report/counterexample/message-fields.ts';
+import { notationOf } from '../../report/counterexample/notation.ts';
+import { hitInWords } from '../../report/faults-in-words.ts';
+import { requestInWords } from '../../report/narration/clients.ts';
+import { effectsOf } from '../../report/narration/effects.ts';
+import { printable } from '../../report/terminal/text.ts';
+import { narratorContextOf } from '../../report/traces/trace-setting.ts';
+import type { PendingMessage } from '../explore/interactive/position.ts';
+import type { Attempt } from './puzzle.ts';
+import { sentenceOf } from './sentences.ts';
+import { logLines, sectionLines, separated, stateLines } from './state-text.ts';
 
 const EFFECTS: Readonly<Record<Verb, string>> = {
   deliver: 'delivers a message, or the Nth of its type on that link',

@@ -1,14 +1,14 @@
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { RunViolation, TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { CommandError } from '../../core/scenario/text/step-syntax.js';
-import { pictureOf } from '../../protocols/pictures.js';
-import { ClusterFollower } from '../../report/player/cluster-follower.js';
-import { HandsOnSession } from '../explore/interactive/hands-on.js';
-import type { Position } from '../explore/interactive/position.js';
-import { overridesOf, type Puzzle } from './lesson.js';
-import { followEvent, type PictureText, recordedPictures } from './picture-text.js';
-import { scenariosOf, seedOf } from './witness.js';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { CommandError } from '../../core/scenario/text/step-syntax.ts';
+import { pictureOf } from '../../protocols/pictures.ts';
+import { ClusterFollower } from '../../report/player/cluster-follower.ts';
+import { HandsOnSession } from '../explore/interactive/hands-on.ts';
+import type { Position } from '../explore/interactive/position.ts';
+import { overridesOf, type Puzzle } from './lesson.ts';
+import { followEvent, type PictureText, recordedPictures } from './picture-text.ts';
+import { scenariosOf, seedOf } from './witness.ts';
 
 /** The state of a puzzle after a list of commands. */
 export interface Attempt {

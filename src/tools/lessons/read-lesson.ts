@@ -1,9 +1,9 @@
 import { lexer, type MarkedToken, type Tokens } from 'marked';
 import { isMap, parseDocument, stringify } from 'yaml';
-import { SCENARIO_FIELDS } from '../../core/scenario/fields/table.js';
-import { type Block, type Part, textOf } from './blocks.js';
-import type { Exercise, Lesson, LessonRun, Option, Puzzle, Step } from './lesson.js';
-import { type AnchorReader, MarkdownReader, withLines } from './markdown.js';
+import { SCENARIO_FIELDS } from '../../core/scenario/fields/table.ts';
+import { type Block, type Part, textOf } from './blocks.ts';
+import type { Exercise, Lesson, LessonRun, Option, Puzzle, Step } from './lesson.ts';
+import { type AnchorReader, MarkdownReader, withLines } from './markdown.ts';
 
 /** An error in a lesson and its line number. */
 export interface LessonError {

@@ -1,13 +1,13 @@
-import { instant } from '../../core/base/text/quantities.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { TraceContext } from '../../report/counterexample/trace-context.js';
-import { requestInWords } from '../../report/narration/clients.js';
-import { type Block, momentsIn } from './blocks.js';
-import { type PictureText, picturesOf } from './picture-text.js';
-import { sentencesOf } from './sentences.js';
-import { logLines, sectionLines, separated, stateLines, withLegend } from './state-text.js';
-import { type Line, linkedLines, summaryOf } from './witness.js';
+import { instant } from '../../core/base/text/quantities.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { TraceContext } from '../../report/counterexample/trace-context.ts';
+import { requestInWords } from '../../report/narration/clients.ts';
+import { type Block, momentsIn } from './blocks.ts';
+import { type PictureText, picturesOf } from './picture-text.ts';
+import { sentencesOf } from './sentences.ts';
+import { logLines, sectionLines, separated, stateLines, withLegend } from './state-text.ts';
+import { type Line, linkedLines, summaryOf } from './witness.ts';
 
 const LOG_CHANGES: ReadonlySet<unknown> = new Set(['append', 'truncate', 'commit']);
 const OPERATION_ENDS: ReadonlySet<string> = new Set(['ok', 'fail', 'info']);

@@ -1,11 +1,11 @@
-import { printable } from '../../core/base/text/display.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { attempt } from '../../report/counterexample/attempt.js';
-import type { Caption } from '../../report/narration/caption.js';
-import { captionsOf } from '../../report/narration/captions.js';
-import { narratorContextOf } from '../../report/traces/trace-setting.js';
-import type { Line } from './witness.js';
+import { printable } from '../../core/base/text/display.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { attempt } from '../../report/counterexample/attempt.ts';
+import type { Caption } from '../../report/narration/caption.ts';
+import { captionsOf } from '../../report/narration/captions.ts';
+import { narratorContextOf } from '../../report/traces/trace-setting.ts';
+import type { Line } from './witness.ts';
 
 /** These rows only record a decision, which the caption of a neighbouring row words better. */
 const isBookkeeping = ({ kind }: TraceRow): boolean => kind === 'mark' || kind === 'cell' || kind === 'append';

@@ -1,10 +1,10 @@
-import { NOT_SYNCED } from '../../core/protocol/picture-labels.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { aligned, logsAsText } from '../../report/figures/log-text.js';
-import { drawnLogOf } from '../../report/narration/traced-disks.js';
-import { hang, left, printable, widest, wrap } from '../../report/terminal/text.js';
-import type { PictureText } from './picture-text.js';
+import { NOT_SYNCED } from '../../core/protocol/picture-labels.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { aligned, logsAsText } from '../../report/figures/log-text.ts';
+import { drawnLogOf } from '../../report/narration/traced-disks.ts';
+import { hang, left, printable, widest, wrap } from '../../report/terminal/text.ts';
+import type { PictureText } from './picture-text.ts';
 
 const NARROWEST_TEXT = 20;
 const SYMBOLS = {

@@ -1,15 +1,15 @@
-import { UsageError } from '../../core/options/usage-error.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { ScenarioResult } from '../../core/runner/result.js';
-import { withoutPause } from '../../core/runner/turns.js';
-import type { LayersInput } from '../../core/scenario/layers/layers.js';
-import { countSeeds } from '../../core/scenario/sections/seeds.js';
-import { Collector } from '../../operations/workers/jobs/seeds/collector.js';
-import { planReruns } from '../../operations/workers/jobs/seeds/rerun-plan.js';
-import { withReruns } from '../../operations/workers/jobs/seeds/reruns.js';
-import { runOne } from '../../operations/workers/jobs/seeds/run-one.js';
-import { eachSeed, selectSeeds } from '../../operations/workers/jobs/seeds/seeds.js';
-import { scenariosIn } from './witness.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { ScenarioResult } from '../../core/runner/result.ts';
+import { withoutPause } from '../../core/runner/turns.ts';
+import type { LayersInput } from '../../core/scenario/layers/layers.ts';
+import { countSeeds } from '../../core/scenario/sections/seeds.ts';
+import { Collector } from '../../operations/workers/jobs/seeds/collector.ts';
+import { planReruns } from '../../operations/workers/jobs/seeds/rerun-plan.ts';
+import { withReruns } from '../../operations/workers/jobs/seeds/reruns.ts';
+import { runOne } from '../../operations/workers/jobs/seeds/run-one.ts';
+import { eachSeed, selectSeeds } from '../../operations/workers/jobs/seeds/seeds.ts';
+import { scenariosIn } from './witness.ts';
 
 /** The maximum number of seeds per variant. A page keeps the result of every run in memory. */
 const MOST_SEEDS = 500;

@@ -1,18 +1,18 @@
-import { printable } from '../../core/base/text/display.js';
-import { transactionName } from '../../core/base/text/transaction-name.js';
-import type { ProtocolDefinition } from '../../core/protocol/definition.js';
-import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../core/runner/result.js';
-import { runSeed } from '../../core/runner/run.js';
-import { resultOfSeed } from '../../core/runner/sweep/sweep.js';
-import type { LayersInput } from '../../core/scenario/layers/layers.js';
-import { loadScenarios, type Override } from '../../core/scenario/load.js';
-import type { Scenario } from '../../core/scenario/scenario.js';
-import { formatProblem, sentences } from '../../core/scenario/text/frame.js';
-import type { Problem } from '../../core/scenario/text/problem.js';
-import { defaultRegistry } from '../../operations/default-registry.js';
-import { describeTrace } from '../../report/counterexample/counterexample.js';
-import { type Notation, notationOf } from '../../report/counterexample/notation.js';
-import { captionsOf } from '../../report/narration/captions.js';
+import { printable } from '../../core/base/text/display.ts';
+import { transactionName } from '../../core/base/text/transaction-name.ts';
+import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
+import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../core/runner/result.ts';
+import { runSeed } from '../../core/runner/run.ts';
+import { resultOfSeed } from '../../core/runner/sweep/sweep.ts';
+import type { LayersInput } from '../../core/scenario/layers/layers.ts';
+import { loadScenarios, type Override } from '../../core/scenario/load.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { formatProblem, sentences } from '../../core/scenario/text/frame.ts';
+import type { Problem } from '../../core/scenario/text/problem.ts';
+import { defaultRegistry } from '../../operations/default-registry.ts';
+import { describeTrace } from '../../report/counterexample/counterexample.ts';
+import { type Notation, notationOf } from '../../report/counterexample/notation.ts';
+import { captionsOf } from '../../report/narration/captions.ts';
 
 /** An event of a run, worded as `replay` prints it. */
 export interface Line {

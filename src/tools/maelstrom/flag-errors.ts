@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isNode, isScalar, LineCounter, parseDocument, visit } from 'yaml';
-import { UsageError } from '../../core/options/usage-error.js';
-import type { Problem } from '../../core/scenario/text/problem.js';
-import { loadSource, type ScenarioSource } from '../../operations/load/load.js';
-import { problemWithPath } from '../../programs/node.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import type { Problem } from '../../core/scenario/text/problem.ts';
+import { loadSource, type ScenarioSource } from '../../operations/load/load.ts';
+import { problemWithPath } from '../../programs/node.ts';
 
 // Reports errors in terms of command-line flags, because the user never sees the scenario that is generated from them.
 

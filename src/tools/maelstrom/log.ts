@@ -1,6 +1,6 @@
-import { stringifyExact } from '../../core/models/exact-json.js';
-import type { TraceRow } from '../../core/runner/result.js';
-import type { LogFlags } from './flags.js';
+import { stringifyExact } from '../../core/models/exact-json.ts';
+import type { TraceRow } from '../../core/runner/result.ts';
+import type { LogFlags } from './flags.ts';
 
 /** Yields the lines that `--log-stderr`, `--log-net-send` and `--log-net-recv` select from a trace. */
 export function* logLines(trace: readonly TraceRow[], flags: LogFlags): Generator<string> {

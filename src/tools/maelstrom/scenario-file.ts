@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { UsageError } from '../../core/options/usage-error.js';
-import { writeDocument } from '../../core/scenario/text/document.js';
-import { forwardSlashes } from '../../io/files.js';
-import { packageRoot } from '../../io/package-root.js';
-import { makeDirectory, writeFileAtomically } from '../../io/sink.js';
-import { InvalidScenarioError } from '../../operations/load/select.js';
-import { runsAsWebAssembly } from '../../programs/node.js';
-import { checkBinary, errorInFlags } from './flag-errors.js';
-import type { ScenarioFields } from './translate.js';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { writeDocument } from '../../core/scenario/text/document.ts';
+import { forwardSlashes } from '../../io/files.ts';
+import { packageRoot } from '../../io/package-root.ts';
+import { makeDirectory, writeFileAtomically } from '../../io/sink.ts';
+import { InvalidScenarioError } from '../../operations/load/select.ts';
+import { runsAsWebAssembly } from '../../programs/node.ts';
+import { checkBinary, errorInFlags } from './flag-errors.ts';
+import type { ScenarioFields } from './translate.ts';
 
 /** The program under test, from `--bin` and the remaining arguments. */
 export interface Binary {

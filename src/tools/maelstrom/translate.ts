@@ -1,13 +1,13 @@
-import { nearest } from '../../core/base/text/nearest.js';
-import { asSeconds } from '../../core/base/text/written-durations.js';
-import { levels, sessionLevels } from '../../core/checkers/transactions/levels.js';
-import { partition } from '../../core/faults/verbs/cuts.js';
-import { maelstromNames as metrics } from '../../core/metrics/protocol/maelstrom.js';
-import { UsageError } from '../../core/options/usage-error.js';
-import { generators } from '../../core/workloads/maelstrom/generators.js';
-import { workloads } from '../../core/workloads/registry.js';
-import { topologies } from '../../programs/index.js';
-import type { TestFlags } from './flags.js';
+import { nearest } from '../../core/base/text/nearest.ts';
+import { asSeconds } from '../../core/base/text/written-durations.ts';
+import { levels, sessionLevels } from '../../core/checkers/transactions/levels.ts';
+import { partition } from '../../core/faults/verbs/cuts.ts';
+import { maelstromNames as metrics } from '../../core/metrics/protocol/maelstrom.ts';
+import { UsageError } from '../../core/options/usage-error.ts';
+import { generators } from '../../core/workloads/maelstrom/generators.ts';
+import { workloads } from '../../core/workloads/registry.ts';
+import { topologies } from '../../programs/index.ts';
+import type { TestFlags } from './flags.ts';
 
 /** The fields of a scenario, as data. */
 export interface ScenarioFields {

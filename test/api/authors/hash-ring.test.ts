@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import protocol from './hash-ring.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import protocol from './hash-ring.ts';
 
 /** One node joins and one leaves while clients write over a lossy network. */
 function changingRing(seed: number, bug?: string): RunResult {

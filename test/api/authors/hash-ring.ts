@@ -12,8 +12,8 @@ import type {
   Request,
   Timeouts,
   ValuesOf,
-} from '../../../src/api/index.js';
-import { defineProtocol, hashOf, Node, Retransmitter } from '../../../src/api/index.js';
+} from '../../../src/api/index.ts';
+import { defineProtocol, hashOf, Node, Retransmitter } from '../../../src/api/index.ts';
 
 interface Entry {
   readonly value: unknown;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, type Listener, type NodeId, type PropertyContext } from '../../../src/api/index.js';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import loadBalancer, { Balancer, Server, type Work } from './load-balancer.js';
+import { defineProtocol, type Listener, type NodeId, type PropertyContext } from '../../../src/api/index.ts';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import loadBalancer, { Balancer, Server, type Work } from './load-balancer.ts';
 
 /** Checks that a server is still working on every request that it has not answered. */
 class NothingForgotten implements Listener {

@@ -1,7 +1,7 @@
 // A stateless service behind a load balancer with health checks. Each server has a fixed number of workers and a queue.
 
-import type { Fields, Handlers, NodeId, Reply, Request, Result, Timeouts, ValuesOf } from '../../../src/api/index.js';
-import { defineProtocol, Node } from '../../../src/api/index.js';
+import type { Fields, Handlers, NodeId, Reply, Request, Result, Timeouts, ValuesOf } from '../../../src/api/index.ts';
+import { defineProtocol, Node } from '../../../src/api/index.ts';
 
 interface Job {
   readonly client: NodeId;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import pbft from './pbft.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import pbft from './pbft.ts';
 
 function runs(seeds: number, ...lines: readonly string[]): readonly RunResult[] {
   const text = ['scenario: pbft', 'protocol: { use: ./test.js }', 'clients: { count: 3, workload: log }', ...lines];

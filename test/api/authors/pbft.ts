@@ -11,8 +11,8 @@ import type {
   Request,
   Timeouts,
   ValuesOf,
-} from '../../../src/api/index.js';
-import { defineProtocol, Node, ReplicatedMachine } from '../../../src/api/index.js';
+} from '../../../src/api/index.ts';
+import { defineProtocol, Node, ReplicatedMachine } from '../../../src/api/index.ts';
 
 interface Placed {
   readonly view: number;

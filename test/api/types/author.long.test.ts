@@ -152,7 +152,7 @@ function writeSnippet(name: string, changes: readonly Mistake['change'][]): void
     if (!before.includes(from)) throw new Error(`test/api/types/echo.ts has no '${from}'`);
     return before.replace(from, () => to);
   }, base);
-  writeFileSync(join(directory, 'snippets', `${name}.ts`), text.replace('../../src/api/index.js', 'splitbrain'));
+  writeFileSync(join(directory, 'snippets', `${name}.ts`), text.replace('../../../src/api/index.ts', 'splitbrain'));
 }
 
 function byFile(output: string): ReadonlyMap<string, string> {

@@ -10,7 +10,7 @@ import {
   type PropertyContext,
   type Timeouts,
   type ValuesOf,
-} from '../../../src/api/index.js';
+} from '../../../src/api/index.ts';
 
 interface Ping {
   readonly type: 'Ping';

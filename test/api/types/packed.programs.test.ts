@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Folder } from '../../docs/shell.js';
+import { Folder } from '../../docs/shell.ts';
 
 /** The linters have their own lock file, because they would make every `npm ci` of the project slower by a quarter. */
 const LINTERS = join(import.meta.dirname, 'linters');

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { builtInProject } from './project.js';
+import { builtInProject } from './project.ts';
 
 const detector = (name: string, timeout = '300ms') => `scenario: ${name}
 protocol: { use: heartbeat, timeout: ${timeout} }

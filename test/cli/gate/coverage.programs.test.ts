@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { isInPath } from '../../../src/io/search-path.js';
-import { project } from './project.js';
-import { calmScenario, store } from './store.js';
+import { isInPath } from '../../../src/io/search-path.ts';
+import { project } from './project.ts';
+import { calmScenario, store } from './store.ts';
 
 const LCOV = 'splitbrain-coverage/lcov.info';
 

@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ValueDigest } from '../../../src/core/runner/recording/value-digest.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { project } from './project.js';
-import { calmScenario, store } from './store.js';
+import { ValueDigest } from '../../../src/core/runner/recording/value-digest.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { project } from './project.ts';
+import { calmScenario, store } from './store.ts';
 
 /** A store whose reads return the value of an expression. Its events are those of the correct store. */
 const reading = (expression: string) =>

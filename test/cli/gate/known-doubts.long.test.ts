@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { builtInProject } from './project.js';
+import { builtInProject } from './project.ts';
 
 const FAILING = `scenario: stalls
 protocol: raft

@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import { neutralEnvironment, root } from '../binary.js';
-import { builtInProject } from './project.js';
+import { sampled, sized } from '../../size.ts';
+import { neutralEnvironment, root } from '../binary.ts';
+import { builtInProject } from './project.ts';
 
 type Verdict = 'pass' | 'fail' | 'inconclusive';
 type Project = ReturnType<typeof builtInProject>;

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { HuntResult } from '../../../src/tools/hunt/generate/result.js';
-import { builtInProject, project } from './project.js';
-import { calmScenario, store } from './store.js';
+import type { HuntResult } from '../../../src/tools/hunt/generate/result.ts';
+import { builtInProject, project } from './project.ts';
+import { calmScenario, store } from './store.ts';
 
 it('hunts each configuration once, says what it skipped, and gives the same result in shards', () => {
   const { cli, json } = project({

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { splitbrain, temporaryDirectory } from '../binary.js';
-import { calmScenario, store } from './store.js';
+import { splitbrain, temporaryDirectory } from '../binary.ts';
+import { calmScenario, store } from './store.ts';
 
 type Files = Readonly<Record<string, string>>;
 

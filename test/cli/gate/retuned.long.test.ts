@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { project } from './project.js';
-import { store } from './store.js';
+import { project } from './project.ts';
+import { store } from './store.ts';
 
 const ORIGINAL = `scenario: store
 protocol: ../store.js

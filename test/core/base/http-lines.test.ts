@@ -5,7 +5,7 @@ import {
   parseRequestLine,
   parseStatusLine,
   requestLineAtStart,
-} from '../../../src/core/base/text/http-lines.js';
+} from '../../../src/core/base/text/http-lines.ts';
 
 it('reads every method and status that Node knows', () => {
   for (const method of METHODS) expect(parseRequestLine(`${method} /a?b HTTP/1.1`)).toEqual([method, '/a?b', '1.1']);

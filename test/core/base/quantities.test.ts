@@ -11,8 +11,8 @@ import {
   share,
   timeUnit,
   type Unit,
-} from '../../../src/core/base/text/quantities.js';
-import { sized } from '../../size.js';
+} from '../../../src/core/base/text/quantities.ts';
+import { sized } from '../../size.ts';
 
 describe('quantities', () => {
   it.each([

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { countBelow, countUpTo } from '../../../src/core/base/collections/sorted.js';
+import { countBelow, countUpTo } from '../../../src/core/base/collections/sorted.ts';
 
 it('a binary search counts the same values as a scan', async () => {
   const value = fc.integer({ min: -5, max: 5 });

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { scenarioSchema } from '../../../scripts/reference/json-schema.js';
-import { catalogue } from '../../../src/cli/catalogue.js';
-import type { LivenessProperty } from '../../../src/core/checkers/liveness/property.js';
-import { livenessProperties } from '../../../src/core/checkers/liveness/registry.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
+import { catalogue } from '../../../src/cli/catalogue.ts';
+import type { LivenessProperty } from '../../../src/core/checkers/liveness/property.ts';
+import { livenessProperties } from '../../../src/core/checkers/liveness/registry.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 /** A property that is met if some node restarts in the window. */
 const comeback: LivenessProperty = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { AllDecided, allDecided } from '../../../src/core/checkers/liveness/all-decided.js';
-import { FakeWorld, id } from './fake-world.js';
+import { AllDecided, allDecided } from '../../../src/core/checkers/liveness/all-decided.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 const window = { id: 1, fromUs: 1_000_000, toUs: 2_000_000 };
 

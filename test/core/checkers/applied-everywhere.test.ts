@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { AppliedEverywhere } from '../../../src/core/checkers/liveness/applied-everywhere.js';
-import { type Event, judgeWindow } from './liveness-trial.js';
+import { AppliedEverywhere } from '../../../src/core/checkers/liveness/applied-everywhere.ts';
+import { type Event, judgeWindow } from './liveness-trial.ts';
 
 const applies = (node: number, index: number): Event => ['onApply', node, { index }];
 

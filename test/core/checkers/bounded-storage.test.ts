@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { boundedStorage } from '../../../src/core/checkers/bounded-storage.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
+import { boundedStorage } from '../../../src/core/checkers/bounded-storage.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
 
 function violationsOf(maxBytes: number, writes: readonly (readonly [node: number, key: string, value: unknown])[]) {
   const messages: string[] = [];

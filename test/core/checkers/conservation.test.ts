@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { conservation } from '../../../src/core/checkers/conservation.js';
-import { bankOf } from '../../../src/core/models/bank.js';
-import type { Model } from '../../../src/core/models/model.js';
-import { register } from '../../../src/core/models/register.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import { FakeWorld, id } from './fake-world.js';
+import { conservation } from '../../../src/core/checkers/conservation.ts';
+import { bankOf } from '../../../src/core/models/bank.ts';
+import type { Model } from '../../../src/core/models/model.ts';
+import { register } from '../../../src/core/models/register.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 /** Returns the violation messages for a series of responses to client c1. */
 function judged(model: Model | null, ...answers: readonly unknown[]): readonly string[] {

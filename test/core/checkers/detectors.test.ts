@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { eventualStrongAccuracy } from '../../../src/core/checkers/liveness/eventual-strong-accuracy.js';
-import type { LivenessMonitor } from '../../../src/core/checkers/liveness/monitor.js';
-import type { LivenessContext, LivenessSubject } from '../../../src/core/checkers/liveness/property.js';
-import { amongDetectors } from '../../../src/core/checkers/liveness/reported-suspicions.js';
+import { eventualStrongAccuracy } from '../../../src/core/checkers/liveness/eventual-strong-accuracy.ts';
+import type { LivenessMonitor } from '../../../src/core/checkers/liveness/monitor.ts';
+import type { LivenessContext, LivenessSubject } from '../../../src/core/checkers/liveness/property.ts';
+import { amongDetectors } from '../../../src/core/checkers/liveness/reported-suspicions.ts';
 import {
   type StrongCompleteness,
   strongCompleteness,
-} from '../../../src/core/checkers/liveness/strong-completeness.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { FakeWorld, id } from './fake-world.js';
+} from '../../../src/core/checkers/liveness/strong-completeness.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 const WINDOW = { id: 1, fromUs: 100, toUs: 200 };
 const END_OF_RUN_US = 300;

@@ -1,9 +1,9 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../src/core/checkers/property.js';
-import type { Model } from '../../../src/core/models/model.js';
-import { NodeDisk } from '../../../src/core/sim/disk/node-disk.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import type { Status, World } from '../../../src/core/sim/world.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import type { Model } from '../../../src/core/models/model.ts';
+import { NodeDisk } from '../../../src/core/sim/disk/node-disk.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import type { Status, World } from '../../../src/core/sim/world.ts';
 
 export function id(node: number): NodeId {
   return node as NodeId;

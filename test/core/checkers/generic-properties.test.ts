@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { exactlyOnce } from '../../../src/core/checkers/exactly-once.js';
-import { stateMachineSafety } from '../../../src/core/checkers/state-machine-safety.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../src/core/models/extra-load.js';
-import { register } from '../../../src/core/models/register.js';
-import { FakeWorld, id, Trial } from './fake-world.js';
+import { exactlyOnce } from '../../../src/core/checkers/exactly-once.ts';
+import { stateMachineSafety } from '../../../src/core/checkers/state-machine-safety.ts';
+import { EXTRA_LOAD_SESSIONS } from '../../../src/core/models/extra-load.ts';
+import { register } from '../../../src/core/models/register.ts';
+import { FakeWorld, id, Trial } from './fake-world.ts';
 
 const applied = (index: number, sequence: number, { session = 0, duplicate = false } = {}) => ({
   index,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../runner/scenario-of.js';
+import { hardCase } from '../runner/scenario-of.ts';
 
 // A single-node quorum decides in the same handler that wrote, which is correct if the disk needs no sync.
 it.each([

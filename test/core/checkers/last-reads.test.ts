@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { nothingLost } from '../../../src/core/checkers/nothing-lost.js';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { nothingLost } from '../../../src/core/checkers/nothing-lost.ts';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 interface News {
   readonly type: 'News';

@@ -1,6 +1,6 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../src/core/checkers/liveness/monitor.js';
-import type { LivenessContext, LivenessProperty } from '../../../src/core/checkers/liveness/property.js';
-import { FakeWorld } from './fake-world.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../src/core/checkers/liveness/monitor.ts';
+import type { LivenessContext, LivenessProperty } from '../../../src/core/checkers/liveness/property.ts';
+import { FakeWorld } from './fake-world.ts';
 
 export type Event = readonly [feed: string, node: number, observation: object];
 

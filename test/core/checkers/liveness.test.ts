@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { AllTheSame, Converged } from '../../../src/core/checkers/liveness/converged.js';
-import { OneLeader } from '../../../src/core/checkers/liveness/one-leader.js';
-import { ReplicatedLogs } from '../../../src/core/sim/replicated-logs.js';
-import { FakeWorld, id } from './fake-world.js';
+import { AllTheSame, Converged } from '../../../src/core/checkers/liveness/converged.ts';
+import { OneLeader } from '../../../src/core/checkers/liveness/one-leader.ts';
+import { ReplicatedLogs } from '../../../src/core/sim/replicated-logs.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 const window = (fromUs: number, toUs: number, number = 0) => ({ id: number, fromUs, toUs });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nothingLost } from '../../../src/core/checkers/nothing-lost.js';
+import { nothingLost } from '../../../src/core/checkers/nothing-lost.ts';
 
 const SECOND = 1_000_000;
 

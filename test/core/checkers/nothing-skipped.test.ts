@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import type { Json } from '../../../src/core/models/model.js';
-import { type Offsets, streams } from '../../../src/core/models/streams.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import type { Json } from '../../../src/core/models/model.ts';
+import { type Offsets, streams } from '../../../src/core/models/streams.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 type Entry = readonly [offset: number, message: Json];
 type Logs = Readonly<Record<string, readonly Entry[]>>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type OneLeader, oneLeader } from '../../../src/core/checkers/liveness/one-leader.js';
-import { FakeWorld, id } from './fake-world.js';
-import { LivenessTrial } from './liveness-trial.js';
+import { type OneLeader, oneLeader } from '../../../src/core/checkers/liveness/one-leader.ts';
+import { FakeWorld, id } from './fake-world.ts';
+import { LivenessTrial } from './liveness-trial.ts';
 
 class Election extends LivenessTrial<OneLeader> {
   constructor({ isImplied = false, servers = 3 } = {}) {

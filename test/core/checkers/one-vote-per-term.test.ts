@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { oneVotePerTerm } from '../../../src/core/checkers/one-vote-per-term.js';
-import { id, Trial } from './fake-world.js';
+import { oneVotePerTerm } from '../../../src/core/checkers/one-vote-per-term.ts';
+import { id, Trial } from './fake-world.ts';
 
 it('is violated only by a server that votes for two candidates in one term', () => {
   const votes = (voter: number, epoch: number, candidate: number) =>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { orderedSequentialConsistency } from '../../../src/core/checkers/ordered-sequential-consistency.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
-import { register } from '../../../src/core/models/register.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { FakeWorld, id } from './fake-world.js';
+import { orderedSequentialConsistency } from '../../../src/core/checkers/ordered-sequential-consistency.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
+import { register } from '../../../src/core/models/register.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 type Said = readonly [process: number, type: HistoryEvent['type'], f: string, value: unknown];
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Progress } from '../../../src/core/checkers/liveness/progress.js';
-import { register } from '../../../src/core/models/register.js';
-import type { DropReason } from '../../../src/core/sim/listening/listener.js';
-import { id } from './fake-world.js';
-import { LivenessTrial, WINDOW } from './liveness-trial.js';
+import { Progress } from '../../../src/core/checkers/liveness/progress.ts';
+import { register } from '../../../src/core/models/register.ts';
+import type { DropReason } from '../../../src/core/sim/listening/listener.ts';
+import { id } from './fake-world.ts';
+import { LivenessTrial, WINDOW } from './liveness-trial.ts';
 
 const SERVER = id(0);
 const C1 = id(3);

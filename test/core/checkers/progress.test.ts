@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { damagedStore } from '../runner/extra-time/damaged-store.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { damagedStore } from '../runner/extra-time/damaged-store.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 /** The only client is always waiting, so a response is in flight at about half of the crashes. */
 function verdictsAfterCrash(length: string): readonly string[] {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { readsConverge } from '../../../src/core/checkers/liveness/reads-converge.js';
-import type { Request } from '../../../src/core/models/client.js';
-import { counter } from '../../../src/core/models/counter.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { FakeWorld, id } from './fake-world.js';
+import { readsConverge } from '../../../src/core/checkers/liveness/reads-converge.ts';
+import type { Request } from '../../../src/core/models/client.ts';
+import { counter } from '../../../src/core/models/counter.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { FakeWorld, id } from './fake-world.ts';
 
 type Step = readonly [atMs: number, f: string, outcome: 'ok' | 'refused' | 'unknown' | 'open', value?: number];
 

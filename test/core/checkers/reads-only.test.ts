@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../runner/scenario-of.js';
+import { hardCase } from '../runner/scenario-of.ts';
 
 it.each(['zab', 'chain-replication'])('%s passes if clients only read, although nothing is applied', (protocol) => {
   const clients = 'clients: { count: 2, workload: register, rate: 20/s, mix: { read: 1 } }';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { refusedCommands } from '../../../src/core/checkers/refused-commands.js';
-import { id, Trial } from './fake-world.js';
+import { refusedCommands } from '../../../src/core/checkers/refused-commands.ts';
+import { id, Trial } from './fake-world.ts';
 
 describe.each([
   ['add', [0, 1, 2, 2]],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { someDecided } from '../../../src/core/checkers/liveness/some-decided.js';
-import { type Event, judgeWindow, LivenessTrial } from './liveness-trial.js';
+import { someDecided } from '../../../src/core/checkers/liveness/some-decided.ts';
+import { type Event, judgeWindow, LivenessTrial } from './liveness-trial.ts';
 
 const propose = (value: string): Event => ['onPaxosPropose', 1, { value }];
 const promise = (slot?: number): Event => ['onPaxosPromise', 1, { slot }];

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 function run(protocol: string, seed: number, bug: string | null = null, rest = ''): RunResult {
   const text = `scenario: transactions

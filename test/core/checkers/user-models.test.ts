@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sequential } from '../../../src/core/checkers/conditions/sequential.js';
-import { checkLinearizability } from '../../../src/core/checkers/linearizability/index.js';
-import type { Json, Model } from '../../../src/core/models/model.js';
-import { erased, modelNamed } from '../../../src/core/models/registry.js';
-import { sized } from '../../size.js';
-import { sequentialOracle } from './conditions/sequential-oracle.js';
-import { history, oneByOne } from './conditions/text.js';
-import { generateHistory, pick, type Random, randomOf } from './linearizability/generate.js';
-import { mutations } from './linearizability/mutate.js';
-import { oracle } from './linearizability/oracle.js';
-import { done, reads, userModels, writes } from './user-models.js';
+import { sequential } from '../../../src/core/checkers/conditions/sequential.ts';
+import { checkLinearizability } from '../../../src/core/checkers/linearizability/index.ts';
+import type { Json, Model } from '../../../src/core/models/model.ts';
+import { erased, modelNamed } from '../../../src/core/models/registry.ts';
+import { sized } from '../../size.ts';
+import { sequentialOracle } from './conditions/sequential-oracle.ts';
+import { history, oneByOne } from './conditions/text.ts';
+import { generateHistory, pick, type Random, randomOf } from './linearizability/generate.ts';
+import { mutations } from './linearizability/mutate.ts';
+import { oracle } from './linearizability/oracle.ts';
+import { done, reads, userModels, writes } from './user-models.ts';
 
 const cases = fc.record({
   seed: fc.noBias(fc.nat()),

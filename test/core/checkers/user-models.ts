@@ -1,5 +1,5 @@
-import type { Effect, Json, Model, Operation } from '../../../src/core/models/model.js';
-import { erased, modelNamed } from '../../../src/core/models/registry.js';
+import type { Effect, Json, Model, Operation } from '../../../src/core/models/model.ts';
+import { erased, modelNamed } from '../../../src/core/models/registry.ts';
 
 /** A model as a user would write it, and the arguments to draw for each operation. */
 export interface UserModel {

@@ -1,12 +1,12 @@
 // The values that a user's model takes, keeps and returns need not be JSON.
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../src/core/checkers/check-history.js';
-import type { Model } from '../../../src/core/models/model.js';
-import { erased } from '../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { historyLines } from '../../../src/operations/store/formats/json-lines.js';
-import { oneByOne } from './conditions/text.js';
-import { done, reads, writes } from './user-models.js';
+import { checkHistory } from '../../../src/core/checkers/check-history.ts';
+import type { Model } from '../../../src/core/models/model.ts';
+import { erased } from '../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { historyLines } from '../../../src/operations/store/formats/json-lines.ts';
+import { oneByOne } from './conditions/text.ts';
+import { done, reads, writes } from './user-models.ts';
 
 /** A register with some of its parts replaced. */
 function register<State>({

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { edited } from '../../../src/core/scenario/fixes/apply.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { scenarioOf } from '../../../src/tools/lessons/witness.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { edited } from '../../../src/core/scenario/fixes/apply.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { scenarioOf } from '../../../src/tools/lessons/witness.ts';
 
 const REGIONS = { east: ['n1', 'n2'], west: ['n3', 'n4'], north: ['n5'] };
 const RAFT = `protocol: raft\nregions: ${JSON.stringify(REGIONS)}\nclients: 0`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { NodeDisk } from '../../../src/core/sim/disk/node-disk.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import { NodeDisk } from '../../../src/core/sim/disk/node-disk.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 function written() {
   const disk = new NodeDisk(true);

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { faults } from '../../../src/core/faults/registry.js';
-import { PATH_EVENTS } from '../../../src/core/faults/trigger-watch.js';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { TRIGGER_EVENTS } from '../../../src/core/scenario/sections/faults/fault-table.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { sized } from '../../size.js';
+import { faults } from '../../../src/core/faults/registry.ts';
+import { PATH_EVENTS } from '../../../src/core/faults/trigger-watch.ts';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { TRIGGER_EVENTS } from '../../../src/core/scenario/sections/faults/fault-table.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { sized } from '../../size.ts';
 
 const scenarios = ['scenarios/faults', 'scenarios/operations'].flatMap((folder) =>
   readdirSync(folder)

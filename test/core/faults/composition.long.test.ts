@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { FaultDefinition } from '../../../src/core/faults/definition.js';
-import { faults as vocabulary } from '../../../src/core/faults/registry.js';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { sampled, sized } from '../../size.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import type { FaultDefinition } from '../../../src/core/faults/definition.ts';
+import { faults as vocabulary } from '../../../src/core/faults/registry.ts';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { sampled, sized } from '../../size.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 const SEEDS = sized(1, 50);
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { Handlers, Message, NodeId, Timeouts } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
-import { problemsOf } from '../scenario/fixtures.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { Handlers, Message, NodeId, Timeouts } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
+import { problemsOf } from '../scenario/fixtures.ts';
 
 interface Hello extends Message {
   readonly type: 'Hello';

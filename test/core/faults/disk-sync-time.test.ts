@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runsOf } from '../../protocols/presets/run.js';
+import { runsOf } from '../../protocols/presets/run.ts';
 
 it.each(['slow', 'sync'])('`%s: 200ms` makes each sync of a disk take that long, until the fault ends', (field) => {
   const [{ latencies }] = runsOf(

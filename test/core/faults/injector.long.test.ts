@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { sized } from '../../size.js';
-import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.js';
-import { roles } from './roles-protocol.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { sized } from '../../size.ts';
+import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.ts';
+import { roles } from './roles-protocol.ts';
 
 /** The roles protocol ends with two leaders, so its goal of one leader would take all of the extra time. */
 const NO_CHECKS = 'expect: { always: [], eventually: [] }\n';

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawFaults, drawNetwork } from '../../../src/core/faults/nemesis.js';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { pinned } from '../../../src/operations/workers/jobs/shrink/pin.js';
-import { sized } from '../../size.js';
-import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
-import { roles } from './roles-protocol.js';
+import { drawFaults, drawNetwork } from '../../../src/core/faults/nemesis.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { pinned } from '../../../src/operations/workers/jobs/shrink/pin.ts';
+import { sized } from '../../size.ts';
+import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
+import { roles } from './roles-protocol.ts';
 
 const TEN_SECONDS =
   'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [], eventually: [] }\n';

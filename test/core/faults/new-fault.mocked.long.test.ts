@@ -1,15 +1,15 @@
 import { describe, expect, it, vi } from 'vitest';
-import { scenarioSchema } from '../../../scripts/reference/json-schema.js';
-import { scenarioReference } from '../../../scripts/reference/reference.js';
-import { catalogue } from '../../../src/cli/catalogue.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { faultInWords } from '../../../src/report/faults-in-words.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
+import { scenarioReference } from '../../../scripts/reference/reference.ts';
+import { catalogue } from '../../../src/cli/catalogue.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { faultInWords } from '../../../src/report/faults-in-words.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 /** Adding a fault takes only a definition and a line in the registry. */
-vi.mock(import('../../../src/core/faults/registry.js'), async (original) => {
+vi.mock(import('../../../src/core/faults/registry.ts'), async (original) => {
   const { faults } = await original();
-  const { defineFault } = await import('../../../src/core/faults/definition.js');
+  const { defineFault } = await import('../../../src/core/faults/definition.ts');
   const suspend = defineFault({
     verb: 'suspend',
     noun: 'suspension',

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Groups, Target } from '../../../src/core/faults/fault.js';
-import { cutBy, type Pair } from '../../../src/core/faults/groups.js';
-import { cutOff } from '../../../src/core/faults/verbs/cuts.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { followers, id, ids } from './target-context.js';
+import type { Groups, Target } from '../../../src/core/faults/fault.ts';
+import { cutBy, type Pair } from '../../../src/core/faults/groups.ts';
+import { cutOff } from '../../../src/core/faults/verbs/cuts.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { followers, id, ids } from './target-context.ts';
 
 type Shape = Extract<Groups, { kind: 'shape' }>['shape'];
 

@@ -1,6 +1,6 @@
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { Handlers, NodeId, Timeouts } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
 
 interface Beat {
   readonly type: 'Beat';

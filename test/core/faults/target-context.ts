@@ -1,7 +1,7 @@
-import type { TargetContext } from '../../../src/core/faults/targets.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import type { World } from '../../../src/core/sim/world.js';
+import type { TargetContext } from '../../../src/core/faults/targets.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import type { World } from '../../../src/core/sim/world.ts';
 
 interface Member {
   readonly role?: string;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Target } from '../../../src/core/faults/fault.js';
-import { resolveTarget } from '../../../src/core/faults/targets.js';
-import { contextOf, followers, id, ids } from './target-context.js';
+import type { Target } from '../../../src/core/faults/fault.ts';
+import { resolveTarget } from '../../../src/core/faults/targets.ts';
+import { contextOf, followers, id, ids } from './target-context.ts';
 
 const any = (count = 1, of: string | null = null): Target => ({ kind: 'any', count, of });
 const role = (name: string): Target => ({ kind: 'role', role: name });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase, type Recorded } from '../runner/scenario-of.js';
+import { hardCase, type Recorded } from '../runner/scenario-of.ts';
 
 function runOf(protocol: string, faults: readonly string[], ...rest: readonly string[]) {
   return hardCase(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Beating, beatingWith } from '../runner/faulty-protocol.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import { Beating, beatingWith } from '../runner/faulty-protocol.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 /** Writes to disk both before and after sending. */
 class Writing extends Beating {

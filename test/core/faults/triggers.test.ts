@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 /** Runs three Raft servers with slow disks, so that writes become durable noticeably later. */
 function run(faults: readonly string[], seed = 1): Recorded {

@@ -1,17 +1,17 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { catalogue, protocolsWith } from '../../../src/cli/catalogue.js';
-import { defineMetrics, type Meter, type MetricsDefinition, type Samples } from '../../../src/core/metrics/metric.js';
-import { commonMetrics, metricsOf } from '../../../src/core/metrics/registry.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import { type Host, Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { defaultReport, jsonReport, plainPainter } from '../../../src/report/index.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { catalogue, protocolsWith } from '../../../src/cli/catalogue.ts';
+import { defineMetrics, type Meter, type MetricsDefinition, type Samples } from '../../../src/core/metrics/metric.ts';
+import { commonMetrics, metricsOf } from '../../../src/core/metrics/registry.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import { type Host, Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { defaultReport, jsonReport, plainPainter } from '../../../src/report/index.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 /** Counts the timers that expired. */
 class Alarms implements Listener, Meter {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import type { World } from '../../../src/core/sim/world.js';
-import { AppliedCommands } from '../../../src/core/workloads/applied-commands.js';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import type { World } from '../../../src/core/sim/world.ts';
+import { AppliedCommands } from '../../../src/core/workloads/applied-commands.ts';
 
 const servers = [0, 1] as NodeId[];
 const world = { servers, members: servers, isDown: () => false } as unknown as World;

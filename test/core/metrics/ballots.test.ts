@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { BallotCount } from '../../../src/core/metrics/protocol/ballots.js';
-import { FakeWorld, id } from '../checkers/fake-world.js';
+import { BallotCount } from '../../../src/core/metrics/protocol/ballots.ts';
+import { FakeWorld, id } from '../checkers/fake-world.ts';
 
 function counting(): { readonly world: FakeWorld; readonly count: BallotCount } {
   const world = new FakeWorld({ servers: 3 });

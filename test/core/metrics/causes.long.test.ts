@@ -1,8 +1,8 @@
 // A figure or a cause belongs to the period that it describes.
 import { expect, it } from 'vitest';
-import { span } from '../../../src/core/base/text/quantities.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { span } from '../../../src/core/base/text/quantities.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 function run(text: string, seed = 1) {
   const { result } = runSeed(scenariosOf(`scenario: a\n${text}`)[0]!, seed);

@@ -1,11 +1,11 @@
 // Each constant of the caveats has one case that just lacks the caveat, and one that just has it.
 import { expect, it } from 'vitest';
-import type { Caveat, CaveatKind } from '../../../src/core/metrics/caveats/caveat.js';
-import { caveatsOf } from '../../../src/core/metrics/caveats/caveats.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
-import { runOfHistory } from './histories.js';
+import type { Caveat, CaveatKind } from '../../../src/core/metrics/caveats/caveat.ts';
+import { caveatsOf } from '../../../src/core/metrics/caveats/caveats.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
+import { runOfHistory } from './histories.ts';
 
 /** Writes at intervals of 200 ms: `.` takes the usual time, `L` is late, and `F` fails. The fault ends at 5000. */
 function writes(pattern: string, from = 1200): string {

@@ -1,8 +1,8 @@
 // One figure is not always the whole answer. Each case has a control in which it is.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 function swept(text: string, metrics = '') {
   const scenario = scenariosOf(`scenario: a\n${text}\nexpect: { eventually: [], metrics: { ${metrics} } }`)[0]!;

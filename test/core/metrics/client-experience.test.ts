@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { recovery } from '../../../src/core/metrics/availability/outage-metrics.js';
-import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.js';
-import type { Sample } from '../../../src/core/metrics/metric.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { ClientOperation } from '../../../src/core/workloads/history-recorder.js';
-import { isAnswered } from '../../../src/core/workloads/history-recorder.js';
-import { id } from '../checkers/fake-world.js';
-import { scenariosOf } from '../runner/scenario-of.js';
-import { samplesOf } from './availability/measured.js';
-import { episode, measuredRun, operation, serviceOf } from './runs.js';
+import { recovery } from '../../../src/core/metrics/availability/outage-metrics.ts';
+import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.ts';
+import type { Sample } from '../../../src/core/metrics/metric.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { ClientOperation } from '../../../src/core/workloads/history-recorder.ts';
+import { isAnswered } from '../../../src/core/workloads/history-recorder.ts';
+import { id } from '../checkers/fake-world.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
+import { samplesOf } from './availability/measured.ts';
+import { episode, measuredRun, operation, serviceOf } from './runs.ts';
 
 describe('hand-made histories of 30 s', () => {
   /** One request every 50 ms, from and to a time in milliseconds. It succeeds after 10 ms unless `fails` picks it. */

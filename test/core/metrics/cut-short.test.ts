@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { joined } from '../../../src/core/base/text/quantities.js';
-import { statisticParts } from '../../../src/report/metric-figures.js';
-import { swept } from '../../relations/systems.js';
+import { joined } from '../../../src/core/base/text/quantities.ts';
+import { statisticParts } from '../../../src/report/metric-figures.ts';
+import { swept } from '../../relations/systems.ts';
 
 const clients = { count: 2, rate: '10/s' };
 const run = { for: '4s', settle: '1s' };

@@ -5,8 +5,8 @@ import {
   pairedDifference,
   pValueOf,
   unpairedDifference,
-} from '../../../src/core/metrics/statistics/difference.js';
-import { criticalValue, twoSidedTail } from '../../../src/core/metrics/statistics/student.js';
+} from '../../../src/core/metrics/statistics/difference.ts';
+import { criticalValue, twoSidedTail } from '../../../src/core/metrics/statistics/student.ts';
 import scipy from './fixtures/t-tests.json' with { type: 'json' };
 
 describe(`agreement with SciPy ${scipy.scipy}`, () => {

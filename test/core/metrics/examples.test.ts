@@ -1,17 +1,17 @@
 // Scenarios whose figures follow from their settings.
 import { describe, expect, it } from 'vitest';
-import { defineMetrics } from '../../../src/core/metrics/metric.js';
-import type { ScenarioResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { scenariosIn } from '../../../src/operations/store/formats/read-report.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { reportDocument } from '../../../src/report/reporters/json-report.js';
-import { defaultReport } from '../../../src/report/terminal/default-report.js';
-import { compareScenarios } from '../../../src/tools/compare/compare.js';
-import { compareMetric } from '../../../src/tools/compare/compare-metric.js';
-import { swept } from '../../relations/systems.js';
+import { defineMetrics } from '../../../src/core/metrics/metric.ts';
+import type { ScenarioResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { scenariosIn } from '../../../src/operations/store/formats/read-report.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { reportDocument } from '../../../src/report/reporters/json-report.ts';
+import { defaultReport } from '../../../src/report/terminal/default-report.ts';
+import { compareScenarios } from '../../../src/tools/compare/compare.ts';
+import { compareMetric } from '../../../src/tools/compare/compare-metric.ts';
+import { swept } from '../../relations/systems.ts';
 
 const warningsOf = ({ diagnostics }: ScenarioResult) =>
   diagnostics.flatMap(({ severity, message }) => (severity === 'warning' ? message : [])).join('\n');

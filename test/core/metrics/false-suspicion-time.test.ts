@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FalseSuspicionTime } from '../../../src/core/metrics/protocol/false-suspicion-time.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
+import { FalseSuspicionTime } from '../../../src/core/metrics/protocol/false-suspicion-time.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
 
 const [a, b] = [0, 1] as unknown as [NodeId, NodeId];
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { countBetween, faultRateSamples } from '../../../src/core/metrics/availability/fault-rates.js';
-import type { MeasuredRun } from '../../../src/core/metrics/metric.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { defaultReport, plainPainter } from '../../../src/report/index.js';
-import { scenariosOf } from '../runner/scenario-of.js';
-import { episode } from './runs.js';
+import { countBetween, faultRateSamples } from '../../../src/core/metrics/availability/fault-rates.ts';
+import type { MeasuredRun } from '../../../src/core/metrics/metric.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { defaultReport, plainPainter } from '../../../src/report/index.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
+import { episode } from './runs.ts';
 
 describe('a rate during faults', () => {
   it('has one sample per permanent fault, and takes its baseline from the time before the first fault', () => {

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { sized } from '../../size.js';
-import { scenariosOf } from '../runner/scenario-of.js';
-import { referenceMetrics } from './reference.js';
+import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { sized } from '../../size.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
+import { referenceMetrics } from './reference.ts';
 
 const clients = fc.record({
   count: fc.integer({ min: 1, max: 4 }),

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { goodputRecovery } from '../../../src/core/metrics/availability/goodput-recovery.js';
-import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.js';
-import type { MetricsContext } from '../../../src/core/metrics/metric.js';
-import type { ClientOperation } from '../../../src/core/workloads/history-recorder.js';
-import { episode, measuredRun, operation, serviceOf } from './runs.js';
+import { goodputRecovery } from '../../../src/core/metrics/availability/goodput-recovery.ts';
+import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.ts';
+import type { MetricsContext } from '../../../src/core/metrics/metric.ts';
+import type { ClientOperation } from '../../../src/core/workloads/history-recorder.ts';
+import { episode, measuredRun, operation, serviceOf } from './runs.ts';
 
 const second = 1_000_000;
 const END = 20 * second;

@@ -1,8 +1,8 @@
 // Questions whose answer is known, under loss, slowness, several faults and long timeouts.
 import { describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../../src/core/runner/result.js';
-import { defaultReport, plainPainter } from '../../../src/report/index.js';
-import { swept } from '../../relations/systems.js';
+import type { ScenarioResult } from '../../../src/core/runner/result.ts';
+import { defaultReport, plainPainter } from '../../../src/report/index.ts';
+import { swept } from '../../relations/systems.ts';
 
 const textOf = (result: ScenarioResult) => defaultReport([result], { painter: plainPainter, columns: 80 });
 const run = { for: '6s', settle: '3s' };

@@ -1,14 +1,14 @@
 // Hand-made histories. Every time is in milliseconds, even in a field whose name ends in `Us`: `fromUs: 1000` means 1 s.
 // Nothing converts them, so a constant in microseconds in the code under test would be 1000 times too long here.
 // A write usually takes 10, the outage threshold is 1000, and a run ends at 10000.
-import { Service } from '../../../src/core/metrics/availability/service.js';
-import type { MeasuredRun } from '../../../src/core/metrics/metric.js';
-import { disturbancesOf } from '../../../src/core/metrics/timeline/disturbances.js';
-import { incidentsOf } from '../../../src/core/metrics/timeline/incidents.js';
-import type { Fault } from '../../../src/core/metrics/timeline/timeline.js';
-import type { Vacancy } from '../../../src/core/metrics/timeline/vacancies.js';
-import { operationsOf } from './availability/measured.js';
-import { measuredRun } from './runs.js';
+import { Service } from '../../../src/core/metrics/availability/service.ts';
+import type { MeasuredRun } from '../../../src/core/metrics/metric.ts';
+import { disturbancesOf } from '../../../src/core/metrics/timeline/disturbances.ts';
+import { incidentsOf } from '../../../src/core/metrics/timeline/incidents.ts';
+import type { Fault } from '../../../src/core/metrics/timeline/timeline.ts';
+import type { Vacancy } from '../../../src/core/metrics/timeline/vacancies.ts';
+import { operationsOf } from './availability/measured.ts';
+import { measuredRun } from './runs.ts';
 
 export interface History {
   /** The operations after the first few, as `operationsOf` reads them. */

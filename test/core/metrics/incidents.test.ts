@@ -1,7 +1,7 @@
 // Each history is named after the function in src/core/metrics/timeline/incident/ without which its result would be wrong.
 import { describe, expect, it } from 'vitest';
-import { lengthOf, NEVER } from '../../../src/core/metrics/timeline/periods.js';
-import { type History, runOfHistory } from './histories.js';
+import { lengthOf, NEVER } from '../../../src/core/metrics/timeline/periods.ts';
+import { type History, runOfHistory } from './histories.ts';
 
 const incidentsIn = (history: History) => runOfHistory(history).incidents;
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { MeasuredRun, MetricsContext } from '../../../src/core/metrics/metric.js';
-import { register } from '../../../src/core/models/register.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { Measurement } from '../../../src/core/runner/recording/measurement.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import { ReplicatedLogs } from '../../../src/core/sim/replicated-logs.js';
-import { AppliedCommands } from '../../../src/core/workloads/applied-commands.js';
-import type { ClientOperation } from '../../../src/core/workloads/history-recorder.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { FakeWorld, id } from '../checkers/fake-world.js';
-import { answeredAt, episode, measuredRun, operation, serviceOf } from './runs.js';
+import type { MeasuredRun, MetricsContext } from '../../../src/core/metrics/metric.ts';
+import { register } from '../../../src/core/models/register.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { Measurement } from '../../../src/core/runner/recording/measurement.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import { ReplicatedLogs } from '../../../src/core/sim/replicated-logs.ts';
+import { AppliedCommands } from '../../../src/core/workloads/applied-commands.ts';
+import type { ClientOperation } from '../../../src/core/workloads/history-recorder.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { FakeWorld, id } from '../checkers/fake-world.ts';
+import { answeredAt, episode, measuredRun, operation, serviceOf } from './runs.ts';
 
 const END = 10_000_000;
 

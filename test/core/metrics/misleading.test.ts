@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 /** Scenarios in which a figure could mislead, with three seeds each. */
 function swept(text: string) {

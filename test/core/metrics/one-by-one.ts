@@ -1,5 +1,5 @@
-import * as histogram from '../../../src/core/metrics/statistics/histogram.js';
-import * as statistics from '../../../src/core/metrics/statistics/statistics.js';
+import * as histogram from '../../../src/core/metrics/statistics/histogram.ts';
+import * as statistics from '../../../src/core/metrics/statistics/statistics.ts';
 
 /** Samples with a count of one each. They may be in any order; null is a censored sample. */
 function oneByOne(samples: Iterable<number | null>): statistics.CountedValues {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Outages } from '../../../src/core/metrics/availability/outages.js';
-import type { ClientOperation } from '../../../src/core/workloads/history-recorder.js';
-import { id } from '../checkers/fake-world.js';
-import { episode, measuredRun, operation, serviceOf } from './runs.js';
+import type { Outages } from '../../../src/core/metrics/availability/outages.ts';
+import type { ClientOperation } from '../../../src/core/workloads/history-recorder.ts';
+import { id } from '../checkers/fake-world.ts';
+import { episode, measuredRun, operation, serviceOf } from './runs.ts';
 
 const END = 60_000_000;
 const second = 1_000_000;

@@ -1,7 +1,7 @@
 // Runs in which the clients see only part of what happens: they rarely ask, give up, or are served slowly.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 /** Runs one seed, and returns a function that gives the highest sample of a metric in seconds. */
 function worstIn(seed: number, text: string): (metric: string) => number {

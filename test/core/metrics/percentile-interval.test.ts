@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { percentileInterval, SeedSizes } from '../../../src/core/metrics/statistics/percentile-interval.js';
-import { SampleCounts } from '../../../src/core/metrics/statistics/sample-counts.js';
-import { randomStream } from '../../../src/core/sim/random/random.js';
+import { percentileInterval, SeedSizes } from '../../../src/core/metrics/statistics/percentile-interval.ts';
+import { SampleCounts } from '../../../src/core/metrics/statistics/sample-counts.ts';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
 
 /** @param seeds the samples of each seed */
 function intervalOf(seeds: readonly (readonly number[])[], percent: number, confidence = 0.95) {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { percentileOf, percentOf } from '../../../src/core/metrics/statistics/statistics.js';
-import { library } from '../../api/built.js';
+import { percentileOf, percentOf } from '../../../src/core/metrics/statistics/statistics.ts';
+import { library } from '../../api/built.ts';
 
 it('reads the usual spellings of a percentile', () => {
   const names = ['p0', 'p1', 'p0.1', 'p95', 'p99.9', 'p999', 'p9999', 'p100', 'p101', 'p250', 'p', 'p9.'];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LongestDegradedPeriod } from '../../../src/core/metrics/timeline/degraded-period.js';
+import { LongestDegradedPeriod } from '../../../src/core/metrics/timeline/degraded-period.ts';
 import {
   clipped,
   coverageOf,
@@ -8,7 +8,7 @@ import {
   merged,
   type Period,
   totalOf,
-} from '../../../src/core/metrics/timeline/periods.js';
+} from '../../../src/core/metrics/timeline/periods.ts';
 
 const period = fc
   .tuple(fc.nat(100), fc.integer({ min: 1, max: 12 }))

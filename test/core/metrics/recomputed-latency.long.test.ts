@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { directoryWith, splitbrain } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { directoryWith, splitbrain } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 const SEEDS = sized(4, 40);
 const FOR_US = 4_000_000;

@@ -1,6 +1,6 @@
 // Each recovery figure means what its name says. Every case has its nearest twin on the other side.
 import { describe, expect, it } from 'vitest';
-import { swept } from '../../report/swept.js';
+import { swept } from '../../report/swept.ts';
 
 const CLIENTS = 'clients: { count: 2, rate: 20/s, mix: { write: 1 } }';
 

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
 
 // A second implementation of the outage and recovery rules in docs/reference/metrics.md. It reads only the client
 // history, shares no code with src/core/metrics, and uses brute force. It also follows these rules, which the manual omits:

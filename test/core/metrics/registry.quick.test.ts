@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lawsOf } from '../../../src/core/metrics/laws.js';
-import { metricsOf } from '../../../src/core/metrics/registry.js';
+import { lawsOf } from '../../../src/core/metrics/laws.ts';
+import { metricsOf } from '../../../src/core/metrics/registry.ts';
 
 it('every common metric declares its laws', () => {
   const names = metricsOf({}).map(({ name }) => name);

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { revisedBetween, revisionsOf } from '../../../src/core/metrics/metric.js';
-import { metricsOf } from '../../../src/core/metrics/registry.js';
-import { matchShards } from '../../../src/operations/store/formats/match-shards.js';
-import { readShard } from '../../../src/operations/store/formats/read-report.js';
-import { trendTable } from '../../../src/report/terminal/trend.js';
+import { revisedBetween, revisionsOf } from '../../../src/core/metrics/metric.ts';
+import { metricsOf } from '../../../src/core/metrics/registry.ts';
+import { matchShards } from '../../../src/operations/store/formats/match-shards.ts';
+import { readShard } from '../../../src/operations/store/formats/read-report.ts';
+import { trendTable } from '../../../src/report/terminal/trend.ts';
 
 const current = revisionsOf(metricsOf({}));
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 function worstOf(metric: string, lines: string): number {
   const { metrics } = runSeed(scenarioOf(`nodes: 3\nrun: { for: 8s, settle: 1s }\n${lines}`), 1).result;

@@ -1,12 +1,12 @@
-import { Outages } from '../../../src/core/metrics/availability/outages.js';
-import { Service } from '../../../src/core/metrics/availability/service.js';
-import { MeasuredWindow } from '../../../src/core/metrics/availability/window.js';
-import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.js';
-import type { MeasuredRun } from '../../../src/core/metrics/metric.js';
-import { disturbancesOf } from '../../../src/core/metrics/timeline/disturbances.js';
-import { incidentsOf } from '../../../src/core/metrics/timeline/incidents.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { type ClientOperation, isAnswered } from '../../../src/core/workloads/history-recorder.js';
+import { Outages } from '../../../src/core/metrics/availability/outages.ts';
+import { Service } from '../../../src/core/metrics/availability/service.ts';
+import { MeasuredWindow } from '../../../src/core/metrics/availability/window.ts';
+import type { MeasuredEpisode } from '../../../src/core/metrics/measured-episode.ts';
+import type { MeasuredRun } from '../../../src/core/metrics/metric.ts';
+import { disturbancesOf } from '../../../src/core/metrics/timeline/disturbances.ts';
+import { incidentsOf } from '../../../src/core/metrics/timeline/incidents.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { type ClientOperation, isAnswered } from '../../../src/core/workloads/history-recorder.ts';
 
 /** An operation of a hand-made run. */
 export function operation(outcome: ClientOperation['outcome'], given: Partial<ClientOperation> = {}): ClientOperation {

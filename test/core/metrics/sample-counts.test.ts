@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SampleCounts, together } from '../../../src/core/metrics/statistics/sample-counts.js';
-import { statisticsOf } from './one-by-one.js';
+import { SampleCounts, together } from '../../../src/core/metrics/statistics/sample-counts.ts';
+import { statisticsOf } from './one-by-one.ts';
 
 const times = fc.array(fc.option(fc.integer({ min: 0, max: 2_000_000 }), { nil: null, freq: 8 }));
 const finite = fc.array(fc.integer({ min: 0, max: 2_000_000 }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answeredAt, operation, serviceOf } from './runs.js';
+import { answeredAt, operation, serviceOf } from './runs.ts';
 
 const END = 10_000;
 

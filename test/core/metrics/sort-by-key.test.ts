@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sortByKey } from '../../../src/core/metrics/availability/sort-by-key.js';
+import { sortByKey } from '../../../src/core/metrics/availability/sort-by-key.ts';
 
 it('agrees with the built-in sort, also on the order of equal keys', async () => {
   const offsets = fc.array(fc.nat(40), { maxLength: 200, size: 'max' });

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { wilsonInterval } from '../../../src/core/metrics/statistics/intervals.js';
-import { rankOf } from '../../../src/core/metrics/statistics/statistics.js';
-import { histogramOf, statisticsOf } from './one-by-one.js';
+import { wilsonInterval } from '../../../src/core/metrics/statistics/intervals.ts';
+import { rankOf } from '../../../src/core/metrics/statistics/statistics.ts';
+import { histogramOf, statisticsOf } from './one-by-one.ts';
 
 const times = fc.array(fc.option(fc.integer({ min: 0, max: 60_000_000 }), { nil: null, freq: 8 }), { minLength: 1 });
 

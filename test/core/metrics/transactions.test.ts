@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { transactions } from '../../../src/core/metrics/protocol/transactions.js';
-import { swept } from '../../relations/systems.js';
+import { transactions } from '../../../src/core/metrics/protocol/transactions.ts';
+import { swept } from '../../relations/systems.ts';
 
 describe('blocked-time', () => {
   const blockedBy = (fault: object, decisionTimeout = '2500ms') =>

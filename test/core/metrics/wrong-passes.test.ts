@@ -1,6 +1,6 @@
 // Scenarios whose figures look better than the service was.
 import { describe, expect, it } from 'vitest';
-import { swept } from '../../report/swept.js';
+import { swept } from '../../report/swept.ts';
 
 describe('a bound on recovery-time', () => {
   const halfWorking = (metrics: string, laterFault = '') => `protocol: two-phase-commit

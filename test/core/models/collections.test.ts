@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { hashJson } from '../../../src/core/checkers/linearizability/hash-json.js';
-import { canonicalText, equalJson } from '../../../src/core/models/json.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Signatures } from '../../../src/core/sim/signatures.js';
-import { historyLines } from '../../../src/operations/store/formats/json-lines.js';
+import { hashJson } from '../../../src/core/checkers/linearizability/hash-json.ts';
+import { canonicalText, equalJson } from '../../../src/core/models/json.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Signatures } from '../../../src/core/sim/signatures.ts';
+import { historyLines } from '../../../src/operations/store/formats/json-lines.ts';
 
 const members = fc.uniqueArray(fc.constantFrom<unknown>(2, 10, '2', null, -1), { maxLength: 2 });
 

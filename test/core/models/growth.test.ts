@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Json, Model } from '../../../src/core/models/model.js';
-import { models } from '../../../src/core/models/registry.js';
-import { draws, randomOf } from '../checkers/linearizability/generate.js';
+import type { Json, Model } from '../../../src/core/models/model.ts';
+import { models } from '../../../src/core/models/registry.ts';
+import { draws, randomOf } from '../checkers/linearizability/generate.ts';
 
 const growing = models.filter((model) => model.growth !== undefined);
 const overwriting = models.filter((model) => Object.values(model.operations).some(({ overwrites }) => overwrites));

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hashJson } from '../../../src/core/checkers/linearizability/hash-json.js';
-import { Interner } from '../../../src/core/checkers/linearizability/interner.js';
-import { canonicalText, compareJson, equalJson } from '../../../src/core/models/json.js';
-import type { Json } from '../../../src/core/models/model.js';
+import { hashJson } from '../../../src/core/checkers/linearizability/hash-json.ts';
+import { Interner } from '../../../src/core/checkers/linearizability/interner.ts';
+import { canonicalText, compareJson, equalJson } from '../../../src/core/models/json.ts';
+import type { Json } from '../../../src/core/models/model.ts';
 
 /** Returns the same JSON data with its object keys in a different order. */
 function reordered(value: Json): Json {

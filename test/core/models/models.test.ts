@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { bankOf } from '../../../src/core/models/bank.js';
-import type { Json } from '../../../src/core/models/model.js';
-import { modelNamed, models } from '../../../src/core/models/registry.js';
+import { bankOf } from '../../../src/core/models/bank.ts';
+import type { Json } from '../../../src/core/models/model.ts';
+import { modelNamed, models } from '../../../src/core/models/registry.ts';
 
 /** Applies operations in order and returns their results, with `refused` for a rejection. */
 function run(name: string, operations: readonly (readonly [f: string, value: Json])[]): Json[] {

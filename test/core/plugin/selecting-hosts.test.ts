@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { defaultRegistry, defineAsync, defineProtocol, loadScenarios, Node, runSeed } from '../../../src/api/index.js';
-import { capabilitiesOf } from '../../../src/core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { Programs, Registry } from '../../../src/core/scenario/registry.js';
-import { asyncPlugin } from '../../../src/programs/plugins/async.js';
-import { externalPlugin } from '../../../src/programs/plugins/external.js';
-import { serverPlugin } from '../../../src/programs/plugins/server.js';
+import { defaultRegistry, defineAsync, defineProtocol, loadScenarios, Node, runSeed } from '../../../src/api/index.ts';
+import { capabilitiesOf } from '../../../src/core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { Programs, Registry } from '../../../src/core/scenario/registry.ts';
+import { asyncPlugin } from '../../../src/programs/plugins/async.ts';
+import { externalPlugin } from '../../../src/programs/plugins/external.ts';
+import { serverPlugin } from '../../../src/programs/plugins/server.ts';
 
 const idle = defineProtocol<never, never>({
   name: 'idle',

@@ -5,7 +5,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { defaultRegistry, defaultReport, loadScenarios, plainPainter, runSeed, Sweep } from '../../../src/api/index.js';
+import { defaultRegistry, defaultReport, loadScenarios, plainPainter, runSeed, Sweep } from '../../../src/api/index.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'simulator-alone-'));
@@ -29,7 +29,7 @@ async function bundled<Exports>(entry: string): Promise<Exports> {
   return createRequire(import.meta.url)(outfile);
 }
 
-let alone: typeof import('./simulator-alone.js');
+let alone: typeof import('./simulator-alone.ts');
 beforeAll(async () => {
   alone = await bundled('test/core/plugin/simulator-alone.ts');
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { stateMachineSafety } from '../../../src/core/checkers/state-machine-safety.js';
-import { ProtocolSourceError } from '../../../src/core/protocol/check-source.js';
-import { crashRecovery } from '../../../src/core/protocol/crash-recovery.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { stateMachineSafety } from '../../../src/core/checkers/state-machine-safety.ts';
+import { ProtocolSourceError } from '../../../src/core/protocol/check-source.ts';
+import { crashRecovery } from '../../../src/core/protocol/crash-recovery.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 class Echo extends Node {
   onPing(): void {}

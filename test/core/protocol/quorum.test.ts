@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { largestReachedAmong, largestReachedBy, majorityOf } from '../../../src/core/protocol/quorum.js';
+import { largestReachedAmong, largestReachedBy, majorityOf } from '../../../src/core/protocol/quorum.ts';
 
 /** By sorting: the value that `quorum` of them reach, or what is known already. */
 function sorted(quorum: number, values: readonly number[], known: number): number {

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Request, Result } from '../../../src/core/models/client.js';
-import { counter } from '../../../src/core/models/counter.js';
-import { ReplicatedMachine } from '../../../src/core/protocol/replicated-machine.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { FakeHost } from '../../protocols/fake-host.js';
+import type { Request, Result } from '../../../src/core/models/client.ts';
+import { counter } from '../../../src/core/models/counter.ts';
+import { ReplicatedMachine } from '../../../src/core/protocol/replicated-machine.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { FakeHost } from '../../protocols/fake-host.ts';
 
 const client = 7 as NodeId;
 const other = 8 as NodeId;

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Retransmitter } from '../../../src/core/protocol/retransmitter.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { FakeHost } from '../../protocols/fake-host.js';
+import { Retransmitter } from '../../../src/core/protocol/retransmitter.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { FakeHost } from '../../protocols/fake-host.ts';
 
 const [n1, n2, n3] = [0, 1, 2] as [NodeId, NodeId, NodeId];
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Sample } from '../../../src/core/metrics/metric.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep, type SweepSettings } from '../../../src/core/runner/sweep/sweep.js';
-import { trialOf } from '../../../src/core/runner/threshold/trials.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { defaultReport } from '../../../src/report/terminal/default-report.js';
-import { scenarioOf, scenariosOf } from './scenario-of.js';
+import type { Sample } from '../../../src/core/metrics/metric.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep, type SweepSettings } from '../../../src/core/runner/sweep/sweep.ts';
+import { trialOf } from '../../../src/core/runner/threshold/trials.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { defaultReport } from '../../../src/report/terminal/default-report.ts';
+import { scenarioOf, scenariosOf } from './scenario-of.ts';
 
 const RUN = 'nodes: 3\nrun: { for: 1s }\n';
 const { result: template } = runSeed(scenarioOf(RUN), 1);

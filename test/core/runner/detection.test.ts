@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { hardCase, scenariosOf } from './scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { hardCase, scenariosOf } from './scenario-of.ts';
 
 /** Returns the detection time per fault in milliseconds, or null if the fault was not detected. */
 function detection(...faults: readonly string[]) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findDivergence } from '../../../src/core/runner/checks/determinism.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Beating, beatingWith } from './faulty-protocol.js';
-import { scenarioOf } from './scenario-of.js';
+import { findDivergence } from '../../../src/core/runner/checks/determinism.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Beating, beatingWith } from './faulty-protocol.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 const RAFT = scenarioOf(`nodes: 3
 clients: { count: 2, rate: 40/s }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { rules } from '../../../src/core/runner/diagnostics/registry.js';
-import type { Finding, Rule } from '../../../src/core/runner/diagnostics/rule.js';
-import { RuleSet } from '../../../src/core/runner/diagnostics/rule-set.js';
-import { table } from '../../../src/core/verdicts/table.js';
-import { leaderCrash, runOf } from '../../report/fixtures.js';
+import { rules } from '../../../src/core/runner/diagnostics/registry.ts';
+import type { Finding, Rule } from '../../../src/core/runner/diagnostics/rule.ts';
+import { RuleSet } from '../../../src/core/runner/diagnostics/rule-set.ts';
+import { table } from '../../../src/core/verdicts/table.ts';
+import { leaderCrash, runOf } from '../../report/fixtures.ts';
 
 const seenSeeds: Rule<Finding<'seen'> & { readonly seeds: readonly number[] }, object> = {
   kinds: { seen: { when: 'A seed ran.', severity: 'warning', except: { part: 'note' } } },

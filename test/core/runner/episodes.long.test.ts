@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase } from './scenario-of.js';
+import { hardCase } from './scenario-of.ts';
 
 /** Returns a metric's samples per fault in milliseconds, with null for censored samples. */
 function samples(metric: string, protocol: string, faults: readonly string[], seed = 1, nodes = 5) {

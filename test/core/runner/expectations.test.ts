@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../src/core/checkers/property.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { ExpectationResult, ScenarioResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { Beating, beatingWith } from './faulty-protocol.js';
-import { scenarioOf } from './scenario-of.js';
+import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { ExpectationResult, ScenarioResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { Beating, beatingWith } from './faulty-protocol.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 /** n1 tosses a coin at its third heartbeat, and reports the result as a mark and an observation. */
 class Tossing extends Beating {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../src/core/checkers/property.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Beating, beatingWith } from './faulty-protocol.js';
-import { scenarioOf } from './scenario-of.js';
+import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Beating, beatingWith } from './faulty-protocol.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 const SHORT = 'run: { for: 2s, settle: 1s, start: 0 }\n';
 

@@ -1,9 +1,9 @@
-import type { PropertyDefinition } from '../../../src/core/checkers/property.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { Handlers, NodeId, Timeouts } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import type { Status } from '../../../src/core/sim/world.js';
+import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import type { Status } from '../../../src/core/sim/world.ts';
 
 export interface Beat {
   readonly type: 'Beat';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { scenarioOf } from './scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 function verdictOf(rest: string, seeds = 5) {
   const scenario = scenarioOf(`clients: { count: 3, rate: 20/s }\nrun: { for: 3s, settle: 3s }\n${rest}`);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { assert, InvariantError } from '../../../src/core/base/assert.js';
-import type { PropertyDefinition } from '../../../src/core/checkers/property.js';
-import { assertDisturbances, assertTimeline } from '../../../src/core/metrics/timeline/invariants.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { SteppedRun } from '../../../src/core/runner/stepped-run.js';
-import type { Simulation } from '../../../src/core/sim/simulation.js';
-import { Beating, beatingWith } from './faulty-protocol.js';
-import { scenarioOf } from './scenario-of.js';
+import { assert, InvariantError } from '../../../src/core/base/assert.ts';
+import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import { assertDisturbances, assertTimeline } from '../../../src/core/metrics/timeline/invariants.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { SteppedRun } from '../../../src/core/runner/stepped-run.ts';
+import type { Simulation } from '../../../src/core/sim/simulation.ts';
+import { Beating, beatingWith } from './faulty-protocol.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 const SHORT = 'run: { for: 2s, settle: 1s }\n';
 const HALFWAY_US = 1_000_000;

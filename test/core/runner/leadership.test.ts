@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from './scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from './scenario-of.ts';
 
 /** Returns a run's samples in milliseconds by metric and fault, with null for unfinished samples. */
 function measured(protocol: string, faults: readonly string[], nodes = 5, countsLowerLimits = false) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { scenarioOf } from '../../protocols/presets/run.js';
-import { sized } from '../../size.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { scenarioOf } from '../../protocols/presets/run.ts';
+import { sized } from '../../size.ts';
 
 const REMARK = 'One lost request or response can therefore miss the deadline';
 const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);

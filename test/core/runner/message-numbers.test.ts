@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { MessageNumbers } from '../../../src/core/runner/recording/message-numbers.js';
+import { MessageNumbers } from '../../../src/core/runner/recording/message-numbers.ts';
 
 const messages = Array.from({ length: 60 }, () => ({ type: 'Note' }));
 

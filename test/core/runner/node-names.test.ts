@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { NodeNames } from '../../../src/core/runner/recording/node-names.js';
-import { freezeDeep } from '../../../src/core/sim/plain-data.js';
-import type { World } from '../../../src/core/sim/world.js';
+import { NodeNames } from '../../../src/core/runner/recording/node-names.ts';
+import { freezeDeep } from '../../../src/core/sim/plain-data.ts';
+import type { World } from '../../../src/core/sim/world.ts';
 
 const world = { nameOf: (node: number) => `n${node + 1}` } as unknown as World;
 const frozen = <T>(value: T): T => {

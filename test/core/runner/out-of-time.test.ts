@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { MemoryStore } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { Collector } from '../../../src/operations/workers/jobs/seeds/collector.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { defaultReport } from '../../../src/report/terminal/default-report.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { MemoryStore } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { Collector } from '../../../src/operations/workers/jobs/seeds/collector.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { defaultReport } from '../../../src/report/terminal/default-report.ts';
 
 /** Runs 2 of 100 seeds, as if the time budget had ended the sweep. */
 function outOfTime(fields: string, { isShard = false } = {}) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase } from './scenario-of.js';
+import { hardCase } from './scenario-of.ts';
 
 const clients = 'clients: { count: 3, workload: kv, rate: 10/s, timeout: 500ms }';
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Overlaps } from '../../../src/core/runner/sweep/overlaps.js';
-import { scenariosOf } from './scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Overlaps } from '../../../src/core/runner/sweep/overlaps.ts';
+import { scenariosOf } from './scenario-of.ts';
 
 interface Delay {
   readonly at: number;

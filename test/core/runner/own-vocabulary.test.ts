@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { LivenessProperty } from '../../../src/core/checkers/liveness/property.js';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import { erased } from '../../../src/core/models/registry.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { ProtocolSource } from '../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import type { WorkloadDefinition } from '../../../src/core/workloads/workload.js';
-import { scenarioOf } from './scenario-of.js';
+import type { LivenessProperty } from '../../../src/core/checkers/liveness/property.ts';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import { erased } from '../../../src/core/models/registry.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { ProtocolSource } from '../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import type { WorkloadDefinition } from '../../../src/core/workloads/workload.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 const tickets: WorkloadDefinition = {
   name: 'tickets',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RunawayGuard } from '../../../src/core/runner/checks/runaway-guard.js';
+import { RunawayGuard } from '../../../src/core/runner/checks/runaway-guard.ts';
 
 /** Processes a number of events at one instant while as many others are queued. */
 function burst(nodes: number, events: number): () => void {

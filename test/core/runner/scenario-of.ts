@@ -1,9 +1,9 @@
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 /** Loads scenarios that use any built-in protocol, or `./test.js` for the given one. */
 export function scenariosOf(text: string, protocol?: ProtocolDefinition): readonly Scenario[] {

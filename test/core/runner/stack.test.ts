@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { scenarioOf } from './scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 it.each(['0s', '2s'])("a metric's exception has none of the caller's frames, with a settle phase of %s", (settle) => {
   const { stackTraceLimit } = Error;

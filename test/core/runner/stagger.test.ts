@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { multiplesOf } from '../../../src/core/runner/reruns/stagger.js';
-import { scenarioOf } from './scenario-of.js';
+import { multiplesOf } from '../../../src/core/runner/reruns/stagger.ts';
+import { scenarioOf } from './scenario-of.ts';
 
 it.each([
   ['further if the first has ended', '{ at: 1s, crash: n1, for: 1s }, { at: 3s, crash: n2 }', [1, 2]],

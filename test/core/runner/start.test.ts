@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase } from './scenario-of.js';
+import { hardCase } from './scenario-of.ts';
 
 /** Returns the time of each node's first heartbeat. */
 function firstBeats(run: string, seed: number): readonly number[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_NARRATED_ROWS, MAX_TRACE_ROWS, TraceRecorder } from '../../../src/core/runner/recording/trace-recorder.js';
-import { formatTimeline, plainPainter } from '../../../src/report/index.js';
-import { FakeWorld, id } from '../checkers/fake-world.js';
+import { MAX_NARRATED_ROWS, MAX_TRACE_ROWS, TraceRecorder } from '../../../src/core/runner/recording/trace-recorder.ts';
+import { formatTimeline, plainPainter } from '../../../src/report/index.ts';
+import { FakeWorld, id } from '../checkers/fake-world.ts';
 
 /** A leader is elected, then a timer expires every microsecond. */
 function recorded(rows: number, untilUs: number | null) {

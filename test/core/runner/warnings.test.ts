@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 const fields = {
   scenario: 'warned',

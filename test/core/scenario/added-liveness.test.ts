@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { swim } from '../../../src/protocols/detection/swim/index.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { swim } from '../../../src/protocols/detection/swim/index.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
 
 const monitor = { about: 'Nothing is due.', create: () => ({ begin() {}, end: () => ({ kind: 'met', tookUs: 0 }) }) };
 const mine = defineProtocol({

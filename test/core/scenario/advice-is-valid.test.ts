@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sized } from '../../size.js';
-import { load } from './fixtures.js';
+import { sized } from '../../size.ts';
+import { load } from './fixtures.ts';
 
 /** Fields with units, covering single values, ranges and distributions with different bounds. */
 const FIELDS = [

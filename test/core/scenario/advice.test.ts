@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 /** Returns the errors and warnings for a scenario with this protocol. */
 function said(protocol: string, rest = '') {

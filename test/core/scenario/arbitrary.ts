@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
-import type { FaultDefinition, Modifier, NamedParts } from '../../../src/core/faults/definition.js';
-import type { FaultSubject } from '../../../src/core/faults/fault.js';
-import { groupShapes } from '../../../src/core/faults/groups.js';
-import { faults } from '../../../src/core/faults/registry.js';
-import { PATH_EVENTS } from '../../../src/core/faults/trigger-watch.js';
-import type { Field } from '../../../src/core/options/fields.js';
-import type { Leaf } from '../../../src/core/scenario/fields/leaf.js';
-import type { Shapes } from '../../../src/core/scenario/fields/shape.js';
+import type { FaultDefinition, Modifier, NamedParts } from '../../../src/core/faults/definition.ts';
+import type { FaultSubject } from '../../../src/core/faults/fault.ts';
+import { groupShapes } from '../../../src/core/faults/groups.ts';
+import { faults } from '../../../src/core/faults/registry.ts';
+import { PATH_EVENTS } from '../../../src/core/faults/trigger-watch.ts';
+import type { Field } from '../../../src/core/options/fields.ts';
+import type { Leaf } from '../../../src/core/scenario/fields/leaf.ts';
+import type { Shapes } from '../../../src/core/scenario/fields/shape.ts';
 import {
   CLIENT_FIELDS,
   CLOCK_FIELDS,
@@ -14,10 +14,10 @@ import {
   KEY_FIELDS,
   LINK_FIELDS,
   RETRY_FIELDS,
-} from '../../../src/core/scenario/fields/table.js';
-import { NEMESIS_FIELDS, TRIGGER_EVENTS } from '../../../src/core/scenario/sections/faults/fault-table.js';
-import { subjectsOf } from '../../../src/core/scenario/sections/faults/trigger.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
+} from '../../../src/core/scenario/fields/table.ts';
+import { NEMESIS_FIELDS, TRIGGER_EVENTS } from '../../../src/core/scenario/sections/faults/fault-table.ts';
+import { subjectsOf } from '../../../src/core/scenario/sections/faults/trigger.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
 
 type Text = fc.Arbitrary<string>;
 

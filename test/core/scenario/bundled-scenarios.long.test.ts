@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { scenarioSchema } from '../../../scripts/reference/json-schema.js';
-import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { accepts } from './accepts.js';
+import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
+import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { accepts } from './accepts.ts';
 
 const files = readdirSync('scenarios', { recursive: true })
   .map(String)

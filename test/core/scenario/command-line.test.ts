@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { parseCommandLine } from '../../../src/programs/scenario/command-line.js';
-import { expand } from '../../../src/programs/servers/options.js';
-import { sized } from '../../size.js';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { parseCommandLine } from '../../../src/programs/scenario/command-line.ts';
+import { expand } from '../../../src/programs/servers/options.ts';
+import { sized } from '../../size.ts';
 
 const parse = (text: string) => parseCommandLine(text, ['PORT']);
 

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isMap, isScalar, isSeq, parse, parseDocument } from 'yaml';
-import { configText } from '../../../src/programs/systems/config-text.js';
-import { FORMATS } from '../../../src/programs/systems/definition.js';
-import { flagsAsYaml } from '../../../src/programs/systems/node/flags-as-yaml.js';
+import { configText } from '../../../src/programs/systems/config-text.ts';
+import { FORMATS } from '../../../src/programs/systems/definition.ts';
+import { flagsAsYaml } from '../../../src/programs/systems/node/flags-as-yaml.ts';
 
 describe.each(FORMATS)('a configuration file in the format %s', (format) => {
   const key = fc.constantFrom('a', 'ab', 'a-b', 'a_b', 'b1');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, loadScenarios, Node, runSeed, Sweep, uniform } from '../../../src/api/index.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
+import { defineProtocol, loadScenarios, Node, runSeed, Sweep, uniform } from '../../../src/api/index.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
 
 /** A token travels around a ring. */
 class Ring extends Node<never, { readonly hold: number }> {

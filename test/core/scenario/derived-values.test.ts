@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../../src/protocols/registry.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 const NORMAL = '{ normal: { mean: 1s, sd: 200ms } }';
 

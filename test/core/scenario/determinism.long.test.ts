@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { sized } from '../../size.js';
-import { scenarioTexts } from './arbitrary.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { sized } from '../../size.ts';
+import { scenarioTexts } from './arbitrary.ts';
 
 const RUNS = sized(24, 60);
 

@@ -1,7 +1,7 @@
 // `drills` expands into variants that a user could have written.
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed } from '../../../src/api/index.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed } from '../../../src/api/index.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 const drillsOf = (text: string, drills = 'all') => scenariosOf(`scenario: a\n${text}\ndrills: ${drills}`);
 const namesOf = (text: string, drills = 'all') => drillsOf(text, drills).map(({ variant }) => variant);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Editor } from './editor.js';
+import { Editor } from './editor.ts';
 
 const gallery = fileURLToPath(new URL('../../../scenarios/', import.meta.url));
 const start = '# yaml-language-server: $schema=../schema/scenario.json\nscenario: made-up\n';

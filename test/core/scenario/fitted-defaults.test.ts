@@ -1,10 +1,10 @@
 // Defaults that depend on the system under test.
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { startRoleOf } from '../../../src/core/scenario/start-role.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { timeoutAt } from '../../../src/core/workloads/workload.js';
-import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { startRoleOf } from '../../../src/core/scenario/start-role.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { timeoutAt } from '../../../src/core/workloads/workload.ts';
+import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 const REGIONS = 'nodes: 3\nregions: { east: [n1], west: [n2] }\n';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 function problemsOf(lines: string, run = 'run: { for: 5s }') {
   const text = `scenario: a\nprotocol: raft\n${run}\n${lines}`;

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { edited } from '../../../src/core/scenario/fixes/apply.js';
-import { sentences } from '../../../src/core/scenario/text/frame.js';
-import { fixed, load } from '../../laws/fixes/fixed.js';
-import { SLIPS, spoiled } from '../../laws/fixes/slips.js';
-import { sized } from '../../size.js';
+import { edited } from '../../../src/core/scenario/fixes/apply.ts';
+import { sentences } from '../../../src/core/scenario/text/frame.ts';
+import { fixed, load } from '../../laws/fixes/fixed.ts';
+import { SLIPS, spoiled } from '../../laws/fixes/slips.ts';
+import { sized } from '../../size.ts';
 
 const advice = (rest: string) => load(`scenario: a\n${rest}\n`).problems.map(sentences).join('\n');
 

@@ -1,14 +1,14 @@
-import type { PropertyDefinition } from '../../../src/core/checkers/property.js';
-import { faults } from '../../../src/core/faults/registry.js';
-import type { Model } from '../../../src/core/models/model.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { type Loaded, type LoadInput, loadScenarios } from '../../../src/core/scenario/load.js';
-import type { Registry } from '../../../src/core/scenario/registry.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { formatProblem } from '../../../src/core/scenario/text/frame.js';
-import type { Host } from '../../../src/core/sim/node.js';
-import { Node } from '../../../src/core/sim/node.js';
-import type { WorkloadDefinition } from '../../../src/core/workloads/workload.js';
+import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
+import { faults } from '../../../src/core/faults/registry.ts';
+import type { Model } from '../../../src/core/models/model.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { type Loaded, type LoadInput, loadScenarios } from '../../../src/core/scenario/load.ts';
+import type { Registry } from '../../../src/core/scenario/registry.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { formatProblem } from '../../../src/core/scenario/text/frame.ts';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import type { WorkloadDefinition } from '../../../src/core/workloads/workload.ts';
 
 class Silent extends Node<never, never> {
   constructor(host: Host) {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 function flooding(protocol: string, target: string) {
   const fault = `{ at: 10ms, flood: ${target}, rate: 100/s, for: 50ms }`;

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenarioSchema } from '../../../scripts/reference/json-schema.js';
-import { programBlocks } from '../../../scripts/reference/program-reference.js';
-import { scenarioReference } from '../../../scripts/reference/reference.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
+import { programBlocks } from '../../../scripts/reference/program-reference.ts';
+import { scenarioReference } from '../../../scripts/reference/reference.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 import {
   glossaryBlocks,
   metricBlocks,
@@ -13,9 +13,9 @@ import {
   propertyBlocks,
   verdictBlocks,
   withBlocks,
-} from '../../docs/generated-blocks.js';
-import { protocolPages } from '../../docs/protocol-blocks.js';
-import { cliBlocks } from '../../docs/reference-blocks.js';
+} from '../../docs/generated-blocks.ts';
+import { protocolPages } from '../../docs/protocol-blocks.ts';
+import { cliBlocks } from '../../docs/reference-blocks.ts';
 
 const STALE = 'To regenerate the reference, run: npx vitest run test/core/scenario/generated.quick.test.ts -u';
 

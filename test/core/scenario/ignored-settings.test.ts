@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../../src/api/index.js';
+import { defaultRegistry, loadScenarios } from '../../../src/api/index.ts';
 
 const RAFT = 'scenario: a\nprotocol: raft\n';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { NodeClass, ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { NodeClass, ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 const builtIn = (name: string) => protocols.find((protocol) => protocol.name === name)!;
 const subclassOf = (base: unknown) => class extends (base as new () => object) {} as unknown as NodeClass;

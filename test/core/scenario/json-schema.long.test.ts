@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { scenarioSchema } from '../../../scripts/reference/json-schema.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { sized } from '../../size.js';
-import { accepts } from './accepts.js';
-import { scenarioTexts } from './arbitrary.js';
-import { load, MINIMAL, registry } from './fixtures.js';
+import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { sized } from '../../size.ts';
+import { accepts } from './accepts.ts';
+import { scenarioTexts } from './arbitrary.ts';
+import { load, MINIMAL, registry } from './fixtures.ts';
 
 const schema = scenarioSchema(registry);
 const builtIn = defaultRegistry();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 function load(clients: string) {
   const text = `scenario: lacks\nprotocol: quorum-replication\nclients: ${clients}\n`;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { otherPlaces } from '../../../src/core/scenario/fixes/misplaced.js';
-import { Problems } from '../../../src/core/scenario/text/problem.js';
-import { type MapTree, sourceOf } from '../../../src/core/scenario/text/tree.js';
-import { parseYaml } from '../../../src/core/scenario/text/yaml.js';
+import { otherPlaces } from '../../../src/core/scenario/fixes/misplaced.ts';
+import { Problems } from '../../../src/core/scenario/text/problem.ts';
+import { type MapTree, sourceOf } from '../../../src/core/scenario/text/tree.ts';
+import { parseYaml } from '../../../src/core/scenario/text/yaml.ts';
 
 it.each([
   [50, true],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { headings, load, MINIMAL, problemsOf, scenarioOf } from './fixtures.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { headings, load, MINIMAL, problemsOf, scenarioOf } from './fixtures.ts';
 
 describe('defaults', () => {
   const scenario = scenarioOf('');

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { edited } from '../../../src/core/scenario/fixes/apply.js';
-import { documentOf, writeDocument } from '../../../src/core/scenario/text/document.js';
-import { Problems } from '../../../src/core/scenario/text/problem.js';
-import { dataOf, sourceOf } from '../../../src/core/scenario/text/tree.js';
-import { parseYaml } from '../../../src/core/scenario/text/yaml.js';
-import { load, MINIMAL, problemsOf, registry } from './fixtures.js';
+import { edited } from '../../../src/core/scenario/fixes/apply.ts';
+import { documentOf, writeDocument } from '../../../src/core/scenario/text/document.ts';
+import { Problems } from '../../../src/core/scenario/text/problem.ts';
+import { dataOf, sourceOf } from '../../../src/core/scenario/text/tree.ts';
+import { parseYaml } from '../../../src/core/scenario/text/yaml.ts';
+import { load, MINIMAL, problemsOf, registry } from './fixtures.ts';
 
 function read(text: string): unknown {
   const problems = new Problems();

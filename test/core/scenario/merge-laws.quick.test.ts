@@ -2,10 +2,10 @@
 
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/api/index.js';
-import { type LoadInput, loadScenarios } from '../../../src/core/scenario/load.js';
-import { documentOf } from '../../../src/core/scenario/text/document.js';
-import { sized } from '../../size.js';
+import { defaultRegistry } from '../../../src/api/index.ts';
+import { type LoadInput, loadScenarios } from '../../../src/core/scenario/load.ts';
+import { documentOf } from '../../../src/core/scenario/text/document.ts';
+import { sized } from '../../size.ts';
 
 type Data = Record<string, unknown>;
 type Field = readonly [path: string, value: unknown];

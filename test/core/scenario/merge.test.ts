@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../src/api/index.js';
-import { type LoadInput, loadScenarios } from '../../../src/core/scenario/load.js';
-import { documentOf } from '../../../src/core/scenario/text/document.js';
-import { formatProblem } from '../../../src/core/scenario/text/frame.js';
-import { parseOverride } from '../../../src/operations/load/parse-override.js';
+import { defaultRegistry } from '../../../src/api/index.ts';
+import { type LoadInput, loadScenarios } from '../../../src/core/scenario/load.ts';
+import { documentOf } from '../../../src/core/scenario/text/document.ts';
+import { formatProblem } from '../../../src/core/scenario/text/frame.ts';
+import { parseOverride } from '../../../src/operations/load/parse-override.ts';
 
 interface Sources {
   /** The file that the scenario extends. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { metricsOf } from '../../../src/core/metrics/registry.js';
-import { nameMeant as meant } from '../../../src/core/scenario/sections/metric-words.js';
+import { metricsOf } from '../../../src/core/metrics/registry.ts';
+import { nameMeant as meant } from '../../../src/core/scenario/sections/metric-words.ts';
 
 const metrics = metricsOf({});
 const names = metrics.map(({ name }) => name);

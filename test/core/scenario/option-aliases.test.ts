@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { type LoadInput, loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { pbft } from '../../../src/protocols/byzantine/pbft/index.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { type LoadInput, loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { pbft } from '../../../src/protocols/byzantine/pbft/index.ts';
 
 const renamed: ProtocolDefinition = {
   ...pbft,

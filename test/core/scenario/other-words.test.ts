@@ -1,8 +1,8 @@
 // A word that only resembles a field is an error with a hint. It is never ignored.
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/api/index.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { defineProtocol } from '../../../src/api/index.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 describe.each([
   ['office', 'leaderRole'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Override } from '../../../src/core/scenario/load.js';
-import { formatProblem } from '../../../src/core/scenario/text/frame.js';
-import { headings, load, MINIMAL, scenarioOf } from './fixtures.js';
+import type { Override } from '../../../src/core/scenario/load.ts';
+import { formatProblem } from '../../../src/core/scenario/text/frame.ts';
+import { headings, load, MINIMAL, scenarioOf } from './fixtures.ts';
 
 const set = (path: string, value: string): { overrides: readonly Override[] } => ({ overrides: [{ path, value }] });
 

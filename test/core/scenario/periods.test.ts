@@ -1,10 +1,10 @@
 // The phases of a user's node class. test/laws/timer-phases has those of the built-in protocols.
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { hasTimerPhases, longestPeriodOf } from '../../../src/core/scenario/periods/periods.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { hasTimerPhases, longestPeriodOf } from '../../../src/core/scenario/periods/periods.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
 const MONITOR = 1;

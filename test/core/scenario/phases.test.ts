@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { chooseRun } from '../../../src/operations/load/failing-seed.js';
-import { artifactOf } from '../../../src/operations/store/formats/artifact.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { load, runsOf, scenarioOf } from '../../protocols/presets/run.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { chooseRun } from '../../../src/operations/load/failing-seed.ts';
+import { artifactOf } from '../../../src/operations/store/formats/artifact.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { load, runsOf, scenarioOf } from '../../protocols/presets/run.ts';
 
 const SLOW_BACKUPS =
   'protocol: { use: primary-backup, pingInterval: 1s, deadAfter: 5s }\nclients: { count: 1, rate: 2/s }';

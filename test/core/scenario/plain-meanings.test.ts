@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { load, runsOf } from '../../protocols/presets/run.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { load, runsOf } from '../../protocols/presets/run.ts';
 
 const pauses = (timing: string) => `protocol: heartbeat\nfaults: [{ at: 1s, pause: n1, for: 100ms, ${timing} }]`;
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 /** Returns the verdict of each variant of a planning scenario, using the file's own seeds. */
 function verdictsOf(name: string): Readonly<Record<string, string>> {

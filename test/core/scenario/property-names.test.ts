@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { type Host, type NodeId, protocols } from '../../../src/api/index.js';
-import { catalogue } from '../../../src/cli/catalogue.js';
-import type { NodeClass } from '../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { uniqueOperationIds } from '../../../src/protocols/replication/quorum-replication/properties/unique-operation-ids.js';
-import { scenarioDocument } from '../../../src/report/reporters/json-report.js';
-import { junitReport } from '../../../src/report/reporters/junit.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { type Host, type NodeId, protocols } from '../../../src/api/index.ts';
+import { catalogue } from '../../../src/cli/catalogue.ts';
+import type { NodeClass } from '../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { uniqueOperationIds } from '../../../src/protocols/replication/quorum-replication/properties/unique-operation-ids.ts';
+import { scenarioDocument } from '../../../src/report/reporters/json-report.ts';
+import { junitReport } from '../../../src/report/reporters/junit.ts';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 const quorum = protocols.find(({ name }) => name === 'quorum-replication')!;
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { sentences } from '../../../src/core/scenario/text/frame.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { sentences } from '../../../src/core/scenario/text/frame.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 const registry = defaultRegistry();
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { recipeEntries } from '../../../src/cli/fault-syntax.js';
-import { starterScenario } from '../../../src/cli/starter.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { recipeEntries } from '../../../src/cli/fault-syntax.ts';
+import { starterScenario } from '../../../src/cli/starter.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 /** Returns the file that `new` writes, and the recipes that `explain` prints for it. */
 function templateOf(name: string) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { headings, load, MINIMAL, problemsOf } from './fixtures.js';
+import { headings, load, MINIMAL, problemsOf } from './fixtures.ts';
 
 describe('validation', () => {
   test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
-import { problemsOf } from './fixtures.js';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
+import { problemsOf } from './fixtures.ts';
 
 const REGIONS = 'regions: { east: [n1, n2, c1], west: [n3, n4, n5, c2] }\n';
 const WORLD = `nodes: 5\nclients: { count: 2, rate: 20/s }\n${REGIONS}run: { for: 3s, settle: 1s }\n`;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 const SECOND_US = 1_000_000;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { nearest } from '../../../src/core/base/text/nearest.js';
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import { sentences } from '../../../src/core/scenario/text/frame.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { nearest } from '../../../src/core/base/text/nearest.ts';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import { sentences } from '../../../src/core/scenario/text/frame.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 const registry = defaultRegistry();
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SHAPE_EXAMPLES } from '../../../src/core/scenario/text/shape-examples.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { SHAPE_EXAMPLES } from '../../../src/core/scenario/text/shape-examples.ts';
+import { scenarioOf } from '../runner/scenario-of.ts';
 
 const ENCLOSING: Readonly<Record<string, readonly string[]>> = {
   links: ['network'],

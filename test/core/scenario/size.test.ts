@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { sizeOf } from '../../../src/core/scenario/size.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { sizeOf } from '../../../src/core/scenario/size.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 function load(text: string) {
   return loadScenarios({ file: 'a.yaml', text: `scenario: a\n${text}`, registry: defaultRegistry() });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { starterScenario } from '../../../src/cli/starter.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
+import { starterScenario } from '../../../src/cli/starter.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
 
 describe.each(protocols.map((protocol) => [protocol.name, protocol] as const))('the starter for %s', (_, protocol) => {
   const text = starterScenario('starter', protocol, protocol.name, 'schema.json');

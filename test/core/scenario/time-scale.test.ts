@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { subjectOf } from '../../../src/operations/workers/jobs/subject.js';
-import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { markdownReport } from '../../../src/report/reporters/markdown.js';
-import { scaledTimeLines, scaledTimesOf } from '../../../src/report/terminal/scaled-times.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { asStoredBy } from '../../operations/store/migrations/as-stored.js';
-import { swept } from '../../report/swept.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { subjectOf } from '../../../src/operations/workers/jobs/subject.ts';
+import { raft } from '../../../src/protocols/consensus/raft/index.ts';
+import { markdownReport } from '../../../src/report/reporters/markdown.ts';
+import { scaledTimeLines, scaledTimesOf } from '../../../src/report/terminal/scaled-times.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { asStoredBy } from '../../operations/store/migrations/as-stored.ts';
+import { swept } from '../../report/swept.ts';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 const load = (...lines: readonly string[]) => scenariosOf(['scenario: a', ...lines].join('\n'))[0]!;
 

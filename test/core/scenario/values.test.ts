@@ -9,10 +9,10 @@ import {
   RATE,
   SHARE,
   SIGNED_DURATION,
-} from '../../../src/core/scenario/fields/quantity.js';
-import { parseRange } from '../../../src/core/scenario/fields/range.js';
-import { parseSeedItem, parseSeeds } from '../../../src/core/scenario/sections/seeds.js';
-import { problemsOf, scenarioOf } from './fixtures.js';
+} from '../../../src/core/scenario/fields/quantity.ts';
+import { parseRange } from '../../../src/core/scenario/fields/range.ts';
+import { parseSeedItem, parseSeeds } from '../../../src/core/scenario/sections/seeds.ts';
+import { problemsOf, scenarioOf } from './fixtures.ts';
 
 describe('quantities', () => {
   test.each([

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { customProtocolPath } from '../../../src/core/scenario/load.js';
-import { parseCompactJson } from '../../../src/core/scenario/text/json.js';
-import { Problems } from '../../../src/core/scenario/text/problem.js';
-import { sourceOf } from '../../../src/core/scenario/text/tree.js';
-import { parseYaml } from '../../../src/core/scenario/text/yaml.js';
-import { sized } from '../../size.js';
-import { headings, load, MINIMAL } from './fixtures.js';
+import { customProtocolPath } from '../../../src/core/scenario/load.ts';
+import { parseCompactJson } from '../../../src/core/scenario/text/json.ts';
+import { Problems } from '../../../src/core/scenario/text/problem.ts';
+import { sourceOf } from '../../../src/core/scenario/text/tree.ts';
+import { parseYaml } from '../../../src/core/scenario/text/yaml.ts';
+import { sized } from '../../size.ts';
+import { headings, load, MINIMAL } from './fixtures.ts';
 
 describe('files that are not scenarios', () => {
   test.each([

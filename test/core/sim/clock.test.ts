@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { NodeClock } from '../../../src/core/sim/time/clock.js';
+import { NodeClock } from '../../../src/core/sim/time/clock.ts';
 
 const drift = fc.double({ min: -0.5, max: 1, noNaN: true });
 const time = fc.integer({ min: 0, max: 1_000_000_000 });

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Cell } from '../../../src/core/sim/disk/disk-types.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { DISCONNECT_TIMEOUT } from '../../../src/core/sim/network/connections.js';
-import type { Host, Process } from '../../../src/core/sim/node.js';
-import { constant, uniform } from '../../../src/core/sim/random/distributions.js';
-import { id, Stage } from './harness.js';
+import type { Cell } from '../../../src/core/sim/disk/disk-types.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { DISCONNECT_TIMEOUT } from '../../../src/core/sim/network/connections.ts';
+import type { Host, Process } from '../../../src/core/sim/node.ts';
+import { constant, uniform } from '../../../src/core/sim/random/distributions.ts';
+import { id, Stage } from './harness.ts';
 
 /** A message that carries the sender's connection number and its own position on that connection. */
 interface Count {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { NodeDisk } from '../../../src/core/sim/disk/node-disk.js';
-import { sized } from '../../size.js';
-import { DiskModel, type Step, step } from './disk-model.js';
+import { NodeDisk } from '../../../src/core/sim/disk/node-disk.ts';
+import { sized } from '../../size.ts';
+import { DiskModel, type Step, step } from './disk-model.ts';
 
 /** Applies each step to both the disk and the model, and compares all readable state. */
 function check(steps: readonly Step[], instant: boolean): void {

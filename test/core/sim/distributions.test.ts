@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Distribution } from '../../../src/core/sim/random/distribution.js';
+import type { Distribution } from '../../../src/core/sim/random/distribution.ts';
 import {
   constant,
   exponential,
@@ -7,7 +7,7 @@ import {
   normal,
   uniform,
   uniformReal,
-} from '../../../src/core/sim/random/distributions.js';
+} from '../../../src/core/sim/random/distributions.ts';
 
 const DRAWS = 1_000_000;
 

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Core } from '../../../src/core/sim/core.js';
-import { BinaryHeap } from '../../../src/core/sim/events/binary-heap.js';
-import { FAULT, SimulationEvent } from '../../../src/core/sim/events/event.js';
-import { type EventQueue, SortedList } from '../../../src/core/sim/events/event-queue.js';
-import { TimingWheel } from '../../../src/core/sim/events/timing-wheel.js';
+import { Core } from '../../../src/core/sim/core.ts';
+import { BinaryHeap } from '../../../src/core/sim/events/binary-heap.ts';
+import { FAULT, SimulationEvent } from '../../../src/core/sim/events/event.ts';
+import { type EventQueue, SortedList } from '../../../src/core/sim/events/event-queue.ts';
+import { TimingWheel } from '../../../src/core/sim/events/timing-wheel.ts';
 
 const TURN = 4096;
 /**

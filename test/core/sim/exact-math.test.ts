@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exponential, naturalLog, normalQuantile } from '../../../src/core/sim/random/exact-math.js';
+import { exponential, naturalLog, normalQuantile } from '../../../src/core/sim/random/exact-math.ts';
 
 function relativeError(actual: number, expected: number): number {
   return Math.abs(actual - expected) / Math.max(Math.abs(expected), Number.MIN_VALUE);

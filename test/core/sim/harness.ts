@@ -1,13 +1,13 @@
-import type { Lie } from '../../../src/core/sim/lie.js';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../src/core/sim/message.js';
-import type { LinkOptions } from '../../../src/core/sim/network/link.js';
-import type { Host, Process } from '../../../src/core/sim/node.js';
-import type { Capacity, NodePlan } from '../../../src/core/sim/node-plan.js';
-import type { Distribution } from '../../../src/core/sim/random/distribution.js';
-import { constant } from '../../../src/core/sim/random/distributions.js';
-import { Simulation } from '../../../src/core/sim/simulation.js';
-import type { Status } from '../../../src/core/sim/world.js';
+import type { Lie } from '../../../src/core/sim/lie.ts';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../src/core/sim/message.ts';
+import type { LinkOptions } from '../../../src/core/sim/network/link.ts';
+import type { Host, Process } from '../../../src/core/sim/node.ts';
+import type { Capacity, NodePlan } from '../../../src/core/sim/node-plan.ts';
+import type { Distribution } from '../../../src/core/sim/random/distribution.ts';
+import { constant } from '../../../src/core/sim/random/distributions.ts';
+import { Simulation } from '../../../src/core/sim/simulation.ts';
+import type { Status } from '../../../src/core/sim/world.ts';
 
 export interface Ping extends Message {
   readonly type: 'Ping';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hashName, hashOf as hashOfText, hashText, RollingHash } from '../../../src/core/sim/hash.js';
-import { isEqual } from '../../../src/core/sim/plain-data.js';
+import { hashName, hashOf as hashOfText, hashText, RollingHash } from '../../../src/core/sim/hash.ts';
+import { isEqual } from '../../../src/core/sim/plain-data.ts';
 
 function hashOf(value: unknown): string {
   const hash = new RollingHash();

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Listener } from '../../../src/core/sim/listening/listener.js';
-import type { Host } from '../../../src/core/sim/node.js';
-import { constant, uniform } from '../../../src/core/sim/random/distributions.js';
-import { id, type Ping, ping, Stage } from './harness.js';
+import type { Listener } from '../../../src/core/sim/listening/listener.ts';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { constant, uniform } from '../../../src/core/sim/random/distributions.ts';
+import { id, type Ping, ping, Stage } from './harness.ts';
 
 const write = (host: Host, value: number) => {
   host.disk.cell('cell', 0).value = value;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Journal, type StoredHandle } from '../../../src/core/sim/disk/journal.js';
+import { Journal, type StoredHandle } from '../../../src/core/sim/disk/journal.ts';
 
 it.each([
   [false, ['third']],

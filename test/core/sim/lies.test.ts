@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Signatures, type Signed } from '../../../src/core/sim/signatures.js';
-import { id, ping, Stage } from './harness.js';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Signatures, type Signed } from '../../../src/core/sim/signatures.ts';
+import { id, ping, Stage } from './harness.ts';
 
 describe('a signature', () => {
   const signatures = new Signatures('1');

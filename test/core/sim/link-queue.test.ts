@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Host } from '../../../src/core/sim/node.js';
-import { constant, normal } from '../../../src/core/sim/random/distributions.js';
-import { hardCase } from '../runner/scenario-of.js';
-import { id, ping, type Setting, Stage } from './harness.js';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { constant, normal } from '../../../src/core/sim/random/distributions.ts';
+import { hardCase } from '../runner/scenario-of.ts';
+import { id, ping, type Setting, Stage } from './harness.ts';
 
 const [n1, n2] = [id(0), id(1)];
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Listener, unknownCallbacks } from '../../../src/core/sim/listening/listener.js';
-import { ListenerIndex } from '../../../src/core/sim/listening/listener-index.js';
+import { type Listener, unknownCallbacks } from '../../../src/core/sim/listening/listener.ts';
+import { ListenerIndex } from '../../../src/core/sim/listening/listener-index.ts';
 
 class Crashes implements Listener {
   onCrash(): void {}

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { NameTable } from '../../../src/core/sim/name-table.js';
+import { NameTable } from '../../../src/core/sim/name-table.ts';
 
 it('creates one item per name, even if many names have the same length', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 2 });

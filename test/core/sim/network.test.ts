@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { LinkTrouble } from '../../../src/core/sim/network/link-trouble.js';
-import type { Host } from '../../../src/core/sim/node.js';
-import { constant, uniform } from '../../../src/core/sim/random/distributions.js';
-import { id, ping, type Setting, Stage } from './harness.js';
+import { LinkTrouble } from '../../../src/core/sim/network/link-trouble.ts';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { constant, uniform } from '../../../src/core/sim/random/distributions.ts';
+import { id, ping, type Setting, Stage } from './harness.ts';
 
 /** Sets up n1 to send a message every millisecond, numbered from 1, to passive receivers. */
 function stream(count: number, setting: Partial<Setting> = {}): Stage {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { constant } from '../../../src/core/sim/random/distributions.js';
-import { id, Stage } from './harness.js';
+import { constant } from '../../../src/core/sim/random/distributions.ts';
+import { id, Stage } from './harness.ts';
 
 /** The first process of n1 writes one entry without a sync. Each process notes what it finds. */
 function stageWith(keepsWrites: boolean): Stage {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Host } from '../../../src/core/sim/node.js';
-import { constant } from '../../../src/core/sim/random/distributions.js';
-import { id, ping, type Script, Stage } from './harness.js';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { constant } from '../../../src/core/sim/random/distributions.ts';
+import { id, ping, type Script, Stage } from './harness.ts';
 
 /** Sets up two nodes, pauses n1 from 1 ms to 10 ms, and records what n1 does. */
 function paused(script: Partial<Script>, other: Script = {}, setting: { latencyUs?: number; fifo?: boolean } = {}) {

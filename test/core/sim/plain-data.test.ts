@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freezeDeep, isEqual, presentable } from '../../../src/core/sim/plain-data.js';
+import { freezeDeep, isEqual, presentable } from '../../../src/core/sim/plain-data.ts';
 
 class Vote {}
 

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import alea from 'seedrandom/lib/alea.js';
 import { describe, expect, it } from 'vitest';
-import { RollingHash } from '../../../src/core/sim/hash.js';
-import { drawIndex, drawSome, type RandomStream, randomStream } from '../../../src/core/sim/random/random.js';
-import { StreamTable } from '../../../src/core/sim/random/stream-table.js';
+import { RollingHash } from '../../../src/core/sim/hash.ts';
+import { drawIndex, drawSome, type RandomStream, randomStream } from '../../../src/core/sim/random/random.ts';
+import { StreamTable } from '../../../src/core/sim/random/stream-table.ts';
 
 const SEEDS = 20_000;
 

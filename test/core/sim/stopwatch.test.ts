@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Stopwatch } from '../../../src/core/sim/time/stopwatch.js';
+import { Stopwatch } from '../../../src/core/sim/time/stopwatch.ts';
 
 it('leaves out the time from the first pause until it resumes', () => {
   const stopwatch = new Stopwatch();

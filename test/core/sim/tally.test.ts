@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Tally } from '../../../src/core/sim/tally.js';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Tally } from '../../../src/core/sim/tally.ts';
 
 const [n1, n2, n3] = [0, 1, 2] as [NodeId, NodeId, NodeId];
 

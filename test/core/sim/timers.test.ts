@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Host } from '../../../src/core/sim/node.js';
-import { constant, uniform } from '../../../src/core/sim/random/distributions.js';
-import { id, type Script, Stage } from './harness.js';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { constant, uniform } from '../../../src/core/sim/random/distributions.ts';
+import { id, type Script, Stage } from './harness.ts';
 
 function alone(script: Script, drift = 0): Stage {
   return new Stage({ servers: 1, drift: constant(drift), script: () => script });

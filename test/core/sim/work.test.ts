@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Capacity } from '../../../src/core/sim/node-plan.js';
-import { id, type Script, Stage } from './harness.js';
+import type { Capacity } from '../../../src/core/sim/node-plan.ts';
+import { id, type Script, Stage } from './harness.ts';
 
 interface Job {
   readonly at: number;

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Balances, bank, type Transfer } from '../../../src/core/models/bank.js';
-import { bankWorkload } from '../../../src/core/workloads/bank.js';
+import { type Balances, bank, type Transfer } from '../../../src/core/models/bank.ts';
+import { bankWorkload } from '../../../src/core/workloads/bank.ts';
 
 const draw = (chance: number) =>
   bankWorkload.draw('transfer', '', { unique: 1, known: null, client: 'c1', keys: 1, chance })

@@ -1,12 +1,12 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Reply, Request, Result } from '../../../src/core/models/client.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { constant } from '../../../src/core/sim/random/distributions.js';
-import { Choices } from '../../../src/core/workloads/choices.js';
-import { Client } from '../../../src/core/workloads/client.js';
-import { registerWorkload } from '../../../src/core/workloads/register.js';
-import type { ClientsPlan } from '../../../src/core/workloads/workload.js';
-import { FakeHost } from '../../protocols/fake-host.js';
+import type { Reply, Request, Result } from '../../../src/core/models/client.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { constant } from '../../../src/core/sim/random/distributions.ts';
+import { Choices } from '../../../src/core/workloads/choices.ts';
+import { Client } from '../../../src/core/workloads/client.ts';
+import { registerWorkload } from '../../../src/core/workloads/register.ts';
+import type { ClientsPlan } from '../../../src/core/workloads/workload.ts';
+import { FakeHost } from '../../protocols/fake-host.ts';
 
 const servers = [0, 1, 2] as NodeId[];
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Host } from '../../../src/core/sim/node.js';
-import { CommandClient } from '../../../src/core/workloads/command-client.js';
+import type { Host } from '../../../src/core/sim/node.ts';
+import { CommandClient } from '../../../src/core/workloads/command-client.ts';
 
 it.each([
   ['fail', ['invoke', 'fail']],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import type { World } from '../../../src/core/sim/world.js';
-import { HistoryRecorder } from '../../../src/core/workloads/history-recorder.js';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import type { World } from '../../../src/core/sim/world.ts';
+import { HistoryRecorder } from '../../../src/core/workloads/history-recorder.ts';
 
 describe('the history of a run', () => {
   let time = 0;

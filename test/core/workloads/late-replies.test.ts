@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import { checkLinearizability } from '../../../src/core/checkers/linearizability/index.js';
-import type { Reply, Request, Result } from '../../../src/core/models/client.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { Tally } from '../../../src/core/sim/tally.js';
-import { AbandonedOperations } from '../../../src/core/workloads/late-replies.js';
-import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { checkLinearizability } from '../../../src/core/checkers/linearizability/index.ts';
+import type { Reply, Request, Result } from '../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { Tally } from '../../../src/core/sim/tally.ts';
+import { AbandonedOperations } from '../../../src/core/workloads/late-replies.ts';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 
 const OK: Result = { outcome: 'ok', value: null };
 const DELAY_US = 300_000;

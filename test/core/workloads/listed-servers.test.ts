@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { load } from '../../protocols/presets/run.js';
-import { hardCase } from '../runner/scenario-of.js';
+import { load } from '../../protocols/presets/run.ts';
+import { hardCase } from '../runner/scenario-of.ts';
 
 /** n1 is always the primary, so n2 redirects every request. */
 function runWith(ask: string) {

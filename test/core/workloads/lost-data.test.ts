@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId } from '../../../src/api/index.js';
-import type { Untyped } from '../../laws/verdicts/defects.js';
-import { builtIn, derived, sweepOf } from '../runner/rules/one-seed.js';
+import { defineProtocol, Node, type NodeId } from '../../../src/api/index.ts';
+import type { Untyped } from '../../laws/verdicts/defects.ts';
+import { builtIn, derived, sweepOf } from '../runner/rules/one-seed.ts';
 
 const FAIL = { outcome: 'fail' };
 const ok = (value: unknown = null) => ({ outcome: 'ok', value });

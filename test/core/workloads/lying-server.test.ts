@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import { ReplicatedMachine } from '../../../src/core/protocol/replicated-machine.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import { ReplicatedMachine } from '../../../src/core/protocol/replicated-machine.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 /** All servers are honest except the first, which replies at once with invented values. */
 class Oracle extends Node<Request | Reply> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Choices } from '../../../src/core/workloads/choices.js';
-import { RetryLimiter } from '../../../src/core/workloads/retry-limiter.js';
-import { recorded, scenarioOf } from '../runner/scenario-of.js';
+import { Choices } from '../../../src/core/workloads/choices.ts';
+import { RetryLimiter } from '../../../src/core/workloads/retry-limiter.ts';
+import { recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 function runWith(clients: string, rest = '') {
   const { result, trace } = recorded(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../runner/scenario-of.ts';
 
 const PROTOCOLS = ['raft', 'multi-paxos', 'primary-backup'];
 const WORKLOADS = ['register', 'kv', 'counter', 'log', 'lock', 'bank'];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type ListStep, listAppend } from '../../../src/core/models/list-append.js';
-import { txnWorkload } from '../../../src/core/workloads/txn.js';
+import { type ListStep, listAppend } from '../../../src/core/models/list-append.ts';
+import { txnWorkload } from '../../../src/core/workloads/txn.ts';
 
 const draw = (unique: number, chance: number) =>
   txnWorkload.draw('txn', '', { unique, known: null, client: 'c1', keys: 3, chance }).value as readonly ListStep[];

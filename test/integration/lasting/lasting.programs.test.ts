@@ -3,11 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { sharedWorker, withoutShrinking } from '../../api/shared-worker.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { find, isSupported } from '../../programs/native/scenarios.js';
-import { sampled, sized } from '../../size.js';
+import { library } from '../../api/built.ts';
+import { sharedWorker, withoutShrinking } from '../../api/shared-worker.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { find, isSupported } from '../../programs/native/scenarios.ts';
+import { sampled, sized } from '../../size.ts';
 
 /** What the report must say about each mistake. A deadline may notice a failure before the extra time does. */
 const SYMPTOMS = {

@@ -1,6 +1,6 @@
 // Deliberately weak tests, which only ../mutation.quick.test.ts runs.
 import { expect, it } from 'vitest';
-import { doubled, drain, halved, isLate } from './example.js';
+import { doubled, drain, halved, isLate } from './example.ts';
 
 const earlier: string[] = [];
 

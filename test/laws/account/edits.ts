@@ -1,8 +1,8 @@
 // Single edits of a scenario. They come from the table of fields, the protocol's options and the faults.
-import type { Shape, Shapes } from '../../../src/core/scenario/fields/shape.js';
-import { SCENARIO_FIELDS } from '../../../src/core/scenario/fields/table.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { FAULTS } from '../grid/samples.js';
+import type { Shape, Shapes } from '../../../src/core/scenario/fields/shape.ts';
+import { SCENARIO_FIELDS } from '../../../src/core/scenario/fields/table.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { FAULTS } from '../grid/samples.ts';
 
 export interface Edit {
   readonly path: string;

@@ -1,8 +1,8 @@
 // The ways to write each field of `expect`, and the ways to override one.
 import { join } from 'node:path';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { selectScenarios } from '../../../src/operations/load/select.js';
-import { directoryWith } from '../../cli/binary.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { selectScenarios } from '../../../src/operations/load/select.ts';
+import { directoryWith } from '../../cli/binary.ts';
 
 /** A value, the check that it writes, and a value that replaces it without that check. */
 type Form = readonly [written: unknown, check: string, replacement: unknown];

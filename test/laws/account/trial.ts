@@ -1,11 +1,11 @@
 // Runs one seed of a scenario, and says what became of its checks.
 
 import { join } from 'node:path';
-import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.js';
-import type { RunOptions } from '../../../src/core/runner/run-options.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { loadSource } from '../../../src/operations/load/load.js';
-import type { Edit } from './edits.js';
+import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.ts';
+import type { RunOptions } from '../../../src/core/runner/run-options.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { loadSource } from '../../../src/operations/load/load.ts';
+import type { Edit } from './edits.ts';
 
 const SHORT = { scenario: 'account', run: { for: '1s', settle: '2s', seeds: 1 } };
 

@@ -1,10 +1,10 @@
-import type { TraceLaw } from '../law.js';
-import { combinations, neighbours } from '../model/collections.js';
-import type { Machine } from '../model/machine.js';
-import { actsAt, firstOutside, Speed } from '../model/periods.js';
-import { amount, product, ROUNDING_US, sum } from '../model/quantities.js';
-import type { ProbeScenario } from '../model/scenario.js';
-import { ALARM_US, JOB_US, TICK_US } from '../probes/constants.js';
+import type { TraceLaw } from '../law.ts';
+import { combinations, neighbours } from '../model/collections.ts';
+import type { Machine } from '../model/machine.ts';
+import { actsAt, firstOutside, Speed } from '../model/periods.ts';
+import { amount, product, ROUNDING_US, sum } from '../model/quantities.ts';
+import type { ProbeScenario } from '../model/scenario.ts';
+import { ALARM_US, JOB_US, TICK_US } from '../probes/constants.ts';
 
 const TIMERS = [
   { kind: 'probe:tick', delayUs: TICK_US },

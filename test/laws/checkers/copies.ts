@@ -1,6 +1,6 @@
-import type { TraceLaw } from '../law.js';
-import { faultsThat } from '../model/flights.js';
-import { describe } from '../model/messages.js';
+import type { TraceLaw } from '../law.ts';
+import { faultsThat } from '../model/flights.ts';
+import { describe } from '../model/messages.ts';
 
 export const copyLaws: readonly TraceLaw[] = [
   {

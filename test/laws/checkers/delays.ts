@@ -1,8 +1,8 @@
-import type { TraceLaw } from '../law.js';
-import { faultsThat } from '../model/flights.js';
-import { describe } from '../model/messages.js';
-import { touches } from '../model/periods.js';
-import { ROUNDING_US } from '../model/quantities.js';
+import type { TraceLaw } from '../law.ts';
+import { faultsThat } from '../model/flights.ts';
+import { describe } from '../model/messages.ts';
+import { touches } from '../model/periods.ts';
+import { ROUNDING_US } from '../model/quantities.ts';
 
 export const delayLaws: readonly TraceLaw[] = [
   {

@@ -1,7 +1,7 @@
-import type { TraceLaw } from '../law.js';
-import { isVolatile } from '../model/disk.js';
-import { actsAt, firstOutside } from '../model/periods.js';
-import { FRAGILE_PROBE } from '../probes/constants.js';
+import type { TraceLaw } from '../law.ts';
+import { isVolatile } from '../model/disk.ts';
+import { actsAt, firstOutside } from '../model/periods.ts';
+import { FRAGILE_PROBE } from '../probes/constants.ts';
 
 export const diskLaws: readonly TraceLaw[] = [
   {

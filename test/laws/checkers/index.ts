@@ -1,14 +1,14 @@
-import type { TraceLaw } from '../law.js';
-import { clockLaws } from './clocks.js';
-import { copyLaws } from './copies.js';
-import { delayLaws } from './delays.js';
-import { diskLaws } from './disks.js';
-import { injectionLaws } from './injection.js';
-import { lossLaws } from './losses.js';
-import { orderLaws } from './order.js';
-import { processLaws } from './processes.js';
-import { resetLaws } from './resets.js';
-import { sendLaws } from './sends.js';
+import type { TraceLaw } from '../law.ts';
+import { clockLaws } from './clocks.ts';
+import { copyLaws } from './copies.ts';
+import { delayLaws } from './delays.ts';
+import { diskLaws } from './disks.ts';
+import { injectionLaws } from './injection.ts';
+import { lossLaws } from './losses.ts';
+import { orderLaws } from './order.ts';
+import { processLaws } from './processes.ts';
+import { resetLaws } from './resets.ts';
+import { sendLaws } from './sends.ts';
 
 export const traceLaws: readonly TraceLaw[] = [
   ...injectionLaws,

@@ -1,10 +1,10 @@
-import type { TraceLaw } from '../law.js';
-import { distinct, without } from '../model/collections.js';
-import { between, oneWay } from '../model/link-names.js';
-import { amount, bounds, sum } from '../model/quantities.js';
-import type { Run } from '../model/run.js';
-import { type Entry, isInstantaneous } from '../model/scenario.js';
-import { FIRST_FLOOD_SESSION } from '../probes/constants.js';
+import type { TraceLaw } from '../law.ts';
+import { distinct, without } from '../model/collections.ts';
+import { between, oneWay } from '../model/link-names.ts';
+import { amount, bounds, sum } from '../model/quantities.ts';
+import type { Run } from '../model/run.ts';
+import { type Entry, isInstantaneous } from '../model/scenario.ts';
+import { FIRST_FLOOD_SESSION } from '../probes/constants.ts';
 
 export const injectionLaws: readonly TraceLaw[] = [
   {

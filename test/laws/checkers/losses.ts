@@ -1,10 +1,10 @@
-import type { TraceLaw } from '../law.js';
-import { type Flight, faultsThat, laterPowerCuts } from '../model/flights.js';
-import { describe } from '../model/messages.js';
-import { includes, type Period, touches } from '../model/periods.js';
-import { ROUNDING_US } from '../model/quantities.js';
-import type { Run } from '../model/run.js';
-import type { Row } from '../model/trace.js';
+import type { TraceLaw } from '../law.ts';
+import { type Flight, faultsThat, laterPowerCuts } from '../model/flights.ts';
+import { describe } from '../model/messages.ts';
+import { includes, type Period, touches } from '../model/periods.ts';
+import { ROUNDING_US } from '../model/quantities.ts';
+import type { Run } from '../model/run.ts';
+import type { Row } from '../model/trace.ts';
 
 export const lossLaws: readonly TraceLaw[] = [
   {

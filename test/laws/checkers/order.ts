@@ -1,9 +1,9 @@
-import type { TraceLaw } from '../law.js';
-import { neighbours } from '../model/collections.js';
-import { type Flight, faultsThat } from '../model/flights.js';
-import { describe } from '../model/messages.js';
-import { isBetween } from '../model/periods.js';
-import { follows } from './sends.js';
+import type { TraceLaw } from '../law.ts';
+import { neighbours } from '../model/collections.ts';
+import { type Flight, faultsThat } from '../model/flights.ts';
+import { describe } from '../model/messages.ts';
+import { isBetween } from '../model/periods.ts';
+import { follows } from './sends.ts';
 
 export const orderLaws: readonly TraceLaw[] = [
   {

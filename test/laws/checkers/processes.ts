@@ -1,7 +1,7 @@
-import type { TraceLaw } from '../law.js';
-import { graceEndOf, type Machine } from '../model/machine.js';
-import { actsAt, firstOutside, type Period } from '../model/periods.js';
-import { FRAGILE_PROBE } from '../probes/constants.js';
+import type { TraceLaw } from '../law.ts';
+import { graceEndOf, type Machine } from '../model/machine.ts';
+import { actsAt, firstOutside, type Period } from '../model/periods.ts';
+import { FRAGILE_PROBE } from '../probes/constants.ts';
 
 const HANDLERS = ['deliver', 'timeout', 'probe:start', 'probe:reset', 'probe:disconnect'];
 

@@ -1,11 +1,11 @@
-import type { TraceLaw } from '../law.js';
-import { earliestSchedule, type Flight, latestSchedule } from '../model/flights.js';
-import type { Link } from '../model/link.js';
-import type { Machine } from '../model/machine.js';
-import { actsAt, isBetween, touches } from '../model/periods.js';
-import { ROUNDING_US } from '../model/quantities.js';
-import type { Run } from '../model/run.js';
-import type { Row } from '../model/trace.js';
+import type { TraceLaw } from '../law.ts';
+import { earliestSchedule, type Flight, latestSchedule } from '../model/flights.ts';
+import type { Link } from '../model/link.ts';
+import type { Machine } from '../model/machine.ts';
+import { actsAt, isBetween, touches } from '../model/periods.ts';
+import { ROUNDING_US } from '../model/quantities.ts';
+import type { Run } from '../model/run.ts';
+import type { Row } from '../model/trace.ts';
 
 /** An event at which a host may send a reset, with the bounds on the arrival of that reset. */
 interface Cause {

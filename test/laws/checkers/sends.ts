@@ -1,9 +1,9 @@
-import type { TraceLaw } from '../law.js';
-import type { Fault } from '../model/faults.js';
-import type { Machine } from '../model/machine.js';
-import { actsAt, firstOutside, touches } from '../model/periods.js';
-import type { Row } from '../model/trace.js';
-import { LIES, SERVERS } from '../probes/constants.js';
+import type { TraceLaw } from '../law.ts';
+import type { Fault } from '../model/faults.ts';
+import type { Machine } from '../model/machine.ts';
+import { actsAt, firstOutside, touches } from '../model/periods.ts';
+import type { Row } from '../model/trace.ts';
+import { LIES, SERVERS } from '../probes/constants.ts';
 
 const PEERS = SERVERS.length - 1;
 

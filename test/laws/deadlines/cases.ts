@@ -1,7 +1,7 @@
 // Draws ordinary scenarios with one deadline entry, whose faults overlap, repeat or come late. Times are in milliseconds.
 import seedrandom from 'seedrandom';
-import { deadlinesOf, type Entry } from './oracle.js';
-import type { RecordedRun } from './recorded-run.js';
+import { deadlinesOf, type Entry } from './oracle.ts';
+import type { RecordedRun } from './recorded-run.ts';
 
 interface Fault {
   readonly atMs: number;

@@ -11,7 +11,7 @@ import {
   type Operation,
   type RecordedRun,
   type Server,
-} from './recorded-run.js';
+} from './recorded-run.ts';
 
 /** A deadline is `unclear` if two fair readings of the manual disagree. The laws then demand nothing of it. */
 export type Status = 'met' | 'missed' | 'idle' | 'unclear';

@@ -1,5 +1,5 @@
 // Reduces a trace to what the oracle needs: the state of the servers at any instant, and the clients' operations.
-import type { TraceEvent } from '../model/trace.js';
+import type { TraceEvent } from '../model/trace.ts';
 
 export interface Event extends Omit<TraceEvent, 'message'> {
   readonly message: { readonly type: string; readonly vote?: string; readonly transaction?: string };

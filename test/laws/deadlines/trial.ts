@@ -1,8 +1,8 @@
 // Runs a case twice through the public library: unchecked and for longer, to give the oracle a trace, and as it is written.
-import { defaultRegistry, loadScenarios, runSeed, Sweep } from '../../../src/api/index.js';
-import { type Case, drawCase, drawsOf, LONG_SETTLE_MS, scenarioOf, withCloseLimit } from './cases.js';
-import { deadlinesOf } from './oracle.js';
-import { type Event, type RecordedRun, recordedRunOf } from './recorded-run.js';
+import { defaultRegistry, loadScenarios, runSeed, Sweep } from '../../../src/api/index.ts';
+import { type Case, drawCase, drawsOf, LONG_SETTLE_MS, scenarioOf, withCloseLimit } from './cases.ts';
+import { deadlinesOf } from './oracle.ts';
+import { type Event, type RecordedRun, recordedRunOf } from './recorded-run.ts';
 
 const registry = defaultRegistry();
 

@@ -1,9 +1,9 @@
 // The columns of the grid: what the server does, when the power fails, and what remains of the unsynced changes.
 
 import seedrandom from 'seedrandom';
-import { sized } from '../../size.js';
-import type { Fields } from '../model/scenario.js';
-import type { Behaviour, Server } from './servers.js';
+import { sized } from '../../size.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { Behaviour, Server } from './servers.ts';
 
 const BEHAVIOURS: readonly Behaviour[] = [
   { sync: 'blocking', replies: 'first' },

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadSource } from '../../../src/operations/load/load.js';
-import { type Cell, scenarioOf, seedsOf } from './cells.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadSource } from '../../../src/operations/load/load.ts';
+import { type Cell, scenarioOf, seedsOf } from './cells.ts';
 
 const LOSS = /order \d was confirmed and is lost/;
 

@@ -1,6 +1,6 @@
 // The rows of the grid: one server for each way to acknowledge an order. Their code is in `programs`.
 
-import type { Fields } from '../model/scenario.js';
+import type { Fields } from '../model/scenario.ts';
 
 /** How a server syncs an order, and whether it replies before or after storing it. */
 export interface Behaviour {

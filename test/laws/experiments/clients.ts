@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, nodeNames, upTo } from '../model/collections.js';
-import type { Fields } from '../model/scenario.js';
-import type { TraceEvent } from '../model/trace.js';
-import { meshWith, type Recording, simulate } from '../simulate.js';
-import { attemptsOf, gapsOf, labelOf, sendsOf } from './readings.js';
-import { expectDistribution, expectEven, expectWeights, exponential, uniform } from './statistics.js';
+import { sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, nodeNames, upTo } from '../model/collections.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import { meshWith, type Recording, simulate } from '../simulate.ts';
+import { attemptsOf, gapsOf, labelOf, sendsOf } from './readings.ts';
+import { expectDistribution, expectEven, expectWeights, exponential, uniform } from './statistics.ts';
 
 const SETTLE_US = sized(800_000, 4_000_000);
 const ARRIVALS = ['closed', 'open'];

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, nodeNames, without } from '../model/collections.js';
-import { between, linkName, oneWay, reportedLinks } from '../model/link-names.js';
-import type { Fields } from '../model/scenario.js';
-import { meshWith, type Recording, simulate, sweep } from '../simulate.js';
-import { labelOf } from './readings.js';
+import { sampled, sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, nodeNames, without } from '../model/collections.ts';
+import { between, linkName, oneWay, reportedLinks } from '../model/link-names.ts';
+import type { Fields } from '../model/scenario.ts';
+import { meshWith, type Recording, simulate, sweep } from '../simulate.ts';
+import { labelOf } from './readings.ts';
 
 const TALKATIVE = {
   protocol: meshWith({ beat: '10ms' }),

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import type { Experiment } from '../law.js';
-import { distinct } from '../model/collections.js';
-import { linkName, oneWay } from '../model/link-names.js';
-import type { Fields } from '../model/scenario.js';
-import { SERVERS } from '../probes/constants.js';
-import { meshWith, simulate } from '../simulate.js';
-import { labelOf, timesOf } from './readings.js';
+import type { Experiment } from '../law.ts';
+import { distinct } from '../model/collections.ts';
+import { linkName, oneWay } from '../model/link-names.ts';
+import type { Fields } from '../model/scenario.ts';
+import { SERVERS } from '../probes/constants.ts';
+import { meshWith, simulate } from '../simulate.ts';
+import { labelOf, timesOf } from './readings.ts';
 
 export const deploymentLaws: readonly Experiment[] = [
   {

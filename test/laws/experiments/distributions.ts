@@ -1,4 +1,4 @@
-import { type Cdf, exponential, standardNormal, uniform } from './statistics.js';
+import { type Cdf, exponential, standardNormal, uniform } from './statistics.ts';
 
 const Z_OF_P99 = 2.3263;
 

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Experiment } from '../law.js';
-import { distinct } from '../model/collections.js';
-import { FIRST_FLOOD_SESSION } from '../probes/constants.js';
-import { simulate } from '../simulate.js';
-import { sendsOf } from './readings.js';
+import type { Experiment } from '../law.ts';
+import { distinct } from '../model/collections.ts';
+import { FIRST_FLOOD_SESSION } from '../probes/constants.ts';
+import { simulate } from '../simulate.ts';
+import { sendsOf } from './readings.ts';
 
 const FLOOD = { at: '700ms', rate: '2000/s', for: '100ms' };
 const REQUESTS = 200;

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, groupBy } from '../model/collections.js';
-import { type Recording, sweep } from '../simulate.js';
-import { type Operation, operationsOf } from './operations.js';
-import { gapsOf, labelOf } from './readings.js';
+import { sampled, sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, groupBy } from '../model/collections.ts';
+import { type Recording, sweep } from '../simulate.ts';
+import { type Operation, operationsOf } from './operations.ts';
+import { gapsOf, labelOf } from './readings.ts';
 
 const HOSTILE = {
   network: { latency: { exponential: { min: '1ms', mean: '12ms' } }, loss: '5%', duplicate: '15%' },

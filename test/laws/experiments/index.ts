@@ -1,18 +1,18 @@
-import type { Experiment } from '../law.js';
-import { clientLaws } from './clients.js';
-import { cutLaws } from './cuts.js';
-import { deploymentLaws } from './deployments.js';
-import { floodLaws } from './floods.js';
-import { historyLaws } from './history.js';
-import { membershipLaws } from './membership.js';
-import { nemesisLaws } from './nemesis.js';
-import { networkLaws } from './network.js';
-import { retryLaws } from './retries.js';
-import { scheduleLaws } from './schedule.js';
-import { shapeLaws } from './shapes.js';
-import { storageLaws } from './storage.js';
-import { targetLaws } from './targets.js';
-import { triggerLaws } from './triggers.js';
+import type { Experiment } from '../law.ts';
+import { clientLaws } from './clients.ts';
+import { cutLaws } from './cuts.ts';
+import { deploymentLaws } from './deployments.ts';
+import { floodLaws } from './floods.ts';
+import { historyLaws } from './history.ts';
+import { membershipLaws } from './membership.ts';
+import { nemesisLaws } from './nemesis.ts';
+import { networkLaws } from './network.ts';
+import { retryLaws } from './retries.ts';
+import { scheduleLaws } from './schedule.ts';
+import { shapeLaws } from './shapes.ts';
+import { storageLaws } from './storage.ts';
+import { targetLaws } from './targets.ts';
+import { triggerLaws } from './triggers.ts';
 
 export const experiments: readonly Experiment[] = [
   ...networkLaws,

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, nodeNames } from '../model/collections.js';
-import { between, reportedLinks } from '../model/link-names.js';
-import type { Fields } from '../model/scenario.js';
-import type { TraceEvent } from '../model/trace.js';
-import { type Recording, simulate } from '../simulate.js';
-import { labelOf, sendsOf, startsOf } from './readings.js';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, nodeNames } from '../model/collections.ts';
+import { between, reportedLinks } from '../model/link-names.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import { type Recording, simulate } from '../simulate.ts';
+import { labelOf, sendsOf, startsOf } from './readings.ts';
 
 /** Each change, with the numbers of members and servers at 1.5 s. */
 const CHANGES = [

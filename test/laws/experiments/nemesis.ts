@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, groupBy, neighbours, nodeNames } from '../model/collections.js';
-import { linkName, reportedLinks } from '../model/link-names.js';
-import type { Fields } from '../model/scenario.js';
-import type { TraceEvent } from '../model/trace.js';
-import { meshWith, type Recording, sweep } from '../simulate.js';
-import { durationOf, gapsOf, labelOf, timesOf } from './readings.js';
-import { expectCount, expectDistribution, expectEven, expectFraction, exponential, uniform } from './statistics.js';
+import { sampled, sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, groupBy, neighbours, nodeNames } from '../model/collections.ts';
+import { linkName, reportedLinks } from '../model/link-names.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import { meshWith, type Recording, sweep } from '../simulate.ts';
+import { durationOf, gapsOf, labelOf, timesOf } from './readings.ts';
+import { expectCount, expectDistribution, expectEven, expectFraction, exponential, uniform } from './statistics.ts';
 
 const SETTLE_US = 1_000_000;
 const SLOW = { slow: 'any', by: '2x', for: '1ms' };

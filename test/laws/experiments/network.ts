@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, groupBy } from '../model/collections.js';
-import { linkName } from '../model/link-names.js';
-import { amount } from '../model/quantities.js';
-import type { Fields, LinkEnds } from '../model/scenario.js';
-import { meshWith, type Recording, simulate, sweep } from '../simulate.js';
-import { DISTRIBUTIONS } from './distributions.js';
-import { labelOf } from './readings.js';
-import { expectDistribution, expectFraction, uniform } from './statistics.js';
+import { sampled, sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, groupBy } from '../model/collections.ts';
+import { linkName } from '../model/link-names.ts';
+import { amount } from '../model/quantities.ts';
+import type { Fields, LinkEnds } from '../model/scenario.ts';
+import { meshWith, type Recording, simulate, sweep } from '../simulate.ts';
+import { DISTRIBUTIONS } from './distributions.ts';
+import { labelOf } from './readings.ts';
+import { expectDistribution, expectFraction, uniform } from './statistics.ts';
 
 const BUSY = { nodes: 2, protocol: meshWith({ beat: '1ms' }), run: { for: sized('400ms', '2s'), settle: '250ms' } };
 const EVERY_LINK = { at: '0s', link: { from: 'all', to: 'all' } };

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Payload, TraceEvent } from '../model/trace.js';
-import type { HistoryEvent, Recording } from '../simulate.js';
-import { sendsOf } from './readings.js';
+import type { Payload, TraceEvent } from '../model/trace.ts';
+import type { HistoryEvent, Recording } from '../simulate.ts';
+import { sendsOf } from './readings.ts';
 
 /** A completed operation of the history, with the events of the trace that belong to it. */
 export interface Operation {

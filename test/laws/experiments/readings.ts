@@ -1,8 +1,8 @@
 // What several experiments read from a recorded run.
-import { groupBy, neighbours } from '../model/collections.js';
-import { linkName } from '../model/link-names.js';
-import type { TraceEvent } from '../model/trace.js';
-import type { Recording } from '../simulate.js';
+import { groupBy, neighbours } from '../model/collections.ts';
+import { linkName } from '../model/link-names.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import type { Recording } from '../simulate.ts';
 
 type Timed = Pick<TraceEvent, 'timeUs'>;
 

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import type { Experiment } from '../law.js';
-import { combinations, distinct } from '../model/collections.js';
-import type { Fields } from '../model/scenario.js';
-import { meshWith, type Recording, simulate } from '../simulate.js';
-import { attemptsOf, gapsOf, labelOf, sendsOf } from './readings.js';
-import { expectDistribution, uniform } from './statistics.js';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct } from '../model/collections.ts';
+import type { Fields } from '../model/scenario.ts';
+import { meshWith, type Recording, simulate } from '../simulate.ts';
+import { attemptsOf, gapsOf, labelOf, sendsOf } from './readings.ts';
+import { expectDistribution, uniform } from './statistics.ts';
 
 const TIMEOUT_US = 10_000;
 const ARRIVALS = ['closed', 'open'];

@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
-import { sampled, sized } from '../../size.js';
-import { FAULTS } from '../grid/samples.js';
-import { PLAIN } from '../grid/settings.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct } from '../model/collections.js';
-import { type Entry, isInstantaneous } from '../model/scenario.js';
-import { meshWith, simulate, sweep } from '../simulate.js';
-import { DISTRIBUTIONS } from './distributions.js';
-import { durationOf, gapsOf, labelOf, timesOf } from './readings.js';
-import { expectDistribution } from './statistics.js';
+import { sampled, sized } from '../../size.ts';
+import { FAULTS } from '../grid/samples.ts';
+import { PLAIN } from '../grid/settings.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct } from '../model/collections.ts';
+import { type Entry, isInstantaneous } from '../model/scenario.ts';
+import { meshWith, simulate, sweep } from '../simulate.ts';
+import { DISTRIBUTIONS } from './distributions.ts';
+import { durationOf, gapsOf, labelOf, timesOf } from './readings.ts';
+import { expectDistribution } from './statistics.ts';
 
 const SLOW = { slow: 'any', by: '2x' };
 

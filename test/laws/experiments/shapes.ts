@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
-import { sized } from '../../size.js';
-import { SHAPES } from '../grid/features.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, groupBy, nodeNames } from '../model/collections.js';
-import { linkName, reportedLinks } from '../model/link-names.js';
-import type { Fields } from '../model/scenario.js';
-import { sweep } from '../simulate.js';
-import { labelOf } from './readings.js';
-import { expectEven } from './statistics.js';
+import { sized } from '../../size.ts';
+import { SHAPES } from '../grid/features.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, groupBy, nodeNames } from '../model/collections.ts';
+import { linkName, reportedLinks } from '../model/link-names.ts';
+import type { Fields } from '../model/scenario.ts';
+import { sweep } from '../simulate.ts';
+import { labelOf } from './readings.ts';
+import { expectEven } from './statistics.ts';
 
 interface Cluster {
   readonly members: readonly string[];

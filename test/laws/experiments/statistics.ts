@@ -1,7 +1,7 @@
 // Each test rejects a correct sample with a probability of about 0.0001. The seeds are fixed, so no test is flaky.
 import { expect } from 'vitest';
-import { groupBy, without } from '../model/collections.js';
-import { sum } from '../model/quantities.js';
+import { groupBy, without } from '../model/collections.ts';
+import { sum } from '../model/quantities.ts';
 
 const KOLMOGOROV_LIMIT = 2.23;
 const ONE_SIDED_Z = 3.72;

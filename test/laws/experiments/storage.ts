@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { PLAIN } from '../grid/settings.js';
-import type { Experiment } from '../law.js';
-import { distinct } from '../model/collections.js';
-import { sweep } from '../simulate.js';
+import { PLAIN } from '../grid/settings.ts';
+import type { Experiment } from '../law.ts';
+import { distinct } from '../model/collections.ts';
+import { sweep } from '../simulate.ts';
 
 /** The probe writes at 10, 20 and 40 ms. Its second sync covers the last two writes, and ends at 42 ms. */
 const THREE_WRITES = { ...PLAIN, run: { for: '50ms', settle: '1ms', start: 0 } };

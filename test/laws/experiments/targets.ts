@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { sized } from '../../size.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct, neighbours, nodeNames, without } from '../model/collections.js';
-import type { Fields } from '../model/scenario.js';
-import { LATE_LEADER_US } from '../probes/constants.js';
-import { meshWith, simulate, sweep } from '../simulate.js';
-import { durationOf, labelOf, startsOf } from './readings.js';
-import { expectEven } from './statistics.js';
+import { sized } from '../../size.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct, neighbours, nodeNames, without } from '../model/collections.ts';
+import type { Fields } from '../model/scenario.ts';
+import { LATE_LEADER_US } from '../probes/constants.ts';
+import { meshWith, simulate, sweep } from '../simulate.ts';
+import { durationOf, labelOf, startsOf } from './readings.ts';
+import { expectEven } from './statistics.ts';
 
 const CRASH_OF_N1 = { at: '1ms', crash: 'n1' };
 const PAUSE_OF_N1 = { at: '1ms', pause: 'n1' };

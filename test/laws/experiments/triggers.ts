@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
-import { sampled } from '../../size.js';
-import { PLAIN } from '../grid/settings.js';
-import type { Experiment } from '../law.js';
-import { combinations, distinct } from '../model/collections.js';
-import { amount } from '../model/quantities.js';
-import type { Fields } from '../model/scenario.js';
-import type { TraceEvent } from '../model/trace.js';
-import { TICK_US } from '../probes/constants.js';
-import { meshWith, type Recording, simulate } from '../simulate.js';
-import { eventsOn, labelOf, startsOf, timesOf } from './readings.js';
+import { sampled } from '../../size.ts';
+import { PLAIN } from '../grid/settings.ts';
+import type { Experiment } from '../law.ts';
+import { combinations, distinct } from '../model/collections.ts';
+import { amount } from '../model/quantities.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import { TICK_US } from '../probes/constants.ts';
+import { meshWith, type Recording, simulate } from '../simulate.ts';
+import { eventsOn, labelOf, startsOf, timesOf } from './readings.ts';
 
 type Filter = readonly [written: Fields, matches: (event: TraceEvent) => boolean];
 

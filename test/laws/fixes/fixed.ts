@@ -1,6 +1,6 @@
-import { edited } from '../../../src/core/scenario/fixes/apply.js';
-import { type Loaded, loadScenarios } from '../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { edited } from '../../../src/core/scenario/fixes/apply.ts';
+import { type Loaded, loadScenarios } from '../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 const registry = defaultRegistry();
 

@@ -1,10 +1,10 @@
 import seedrandom from 'seedrandom';
-import { sized } from '../../size.js';
-import { combinations, upTo } from '../model/collections.js';
-import { type Entry, type Fields, isInstantaneous, type ProbeScenario } from '../model/scenario.js';
-import { FAULTS, TRIGGERS } from './samples.js';
-import { ONE_CLIENT, SETTINGS } from './settings.js';
-import { STORIES } from './stories.js';
+import { sized } from '../../size.ts';
+import { combinations, upTo } from '../model/collections.ts';
+import { type Entry, type Fields, isInstantaneous, type ProbeScenario } from '../model/scenario.ts';
+import { FAULTS, TRIGGERS } from './samples.ts';
+import { ONE_CLIENT, SETTINGS } from './settings.ts';
+import { STORIES } from './stories.ts';
 
 /** The probe is syncing a write at 41.5 ms, has an unforced write at 51.5 ms, and has done nothing new at 61.5 ms. */
 const PERIODS: readonly Entry[] = [

@@ -1,8 +1,8 @@
-import { traceLaws } from '../checkers/index.js';
-import type { TraceLaw } from '../law.js';
-import { runOf } from '../model/run.js';
-import type { ProbeScenario } from '../model/scenario.js';
-import { simulate } from '../simulate.js';
+import { traceLaws } from '../checkers/index.ts';
+import type { TraceLaw } from '../law.ts';
+import { runOf } from '../model/run.ts';
+import type { ProbeScenario } from '../model/scenario.ts';
+import { simulate } from '../simulate.ts';
 
 export interface Findings {
   /** The laws that had at least one case to check. */

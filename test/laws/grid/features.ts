@@ -1,14 +1,14 @@
 // The names of everything that needs a law, from the simulator's registries.
-import { groupShapes } from '../../../src/core/faults/groups.js';
-import { faults } from '../../../src/core/faults/registry.js';
-import { CLOCK_FIELDS, NETWORK_FIELDS, RULE_FIELDS } from '../../../src/core/scenario/fields/table.js';
+import { groupShapes } from '../../../src/core/faults/groups.ts';
+import { faults } from '../../../src/core/faults/registry.ts';
+import { CLOCK_FIELDS, NETWORK_FIELDS, RULE_FIELDS } from '../../../src/core/scenario/fields/table.ts';
 import {
   NEMESIS_FIELDS,
   NEMESIS_NETWORK_FIELDS,
   TIMING_FIELDS,
   TRIGGER_EVENTS,
   TRIGGER_FIELDS,
-} from '../../../src/core/scenario/sections/faults/fault-table.js';
+} from '../../../src/core/scenario/sections/faults/fault-table.ts';
 
 export const VERBS = faults.map(({ verb }) => verb);
 export const EVENTS = Object.keys(TRIGGER_EVENTS);

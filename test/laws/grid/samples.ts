@@ -1,6 +1,6 @@
 // The values that the grid gives to each fault and trigger. They aim at n1 and its link to n2, so that faults meet.
-import type { Entry, Fields } from '../model/scenario.js';
-import { EVENTS, VERBS } from './features.js';
+import type { Entry, Fields } from '../model/scenario.ts';
+import { EVENTS, VERBS } from './features.ts';
 
 const LINK = { from: 'n1', to: 'n2' };
 

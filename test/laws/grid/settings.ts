@@ -1,5 +1,5 @@
-import type { ProbeScenario } from '../model/scenario.js';
-import { CONNECTED_PROBE, FRAGILE_PROBE, PROBE } from '../probes/constants.js';
+import type { ProbeScenario } from '../model/scenario.ts';
+import { CONNECTED_PROBE, FRAGILE_PROBE, PROBE } from '../probes/constants.ts';
 
 const latency = '2..4ms';
 

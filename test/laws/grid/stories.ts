@@ -1,4 +1,4 @@
-import type { Entry } from '../model/scenario.js';
+import type { Entry } from '../model/scenario.ts';
 
 const link = { from: 'n1', to: 'n2' };
 const arrival = { deliver: 'Beat', ...link, nth: 7 };

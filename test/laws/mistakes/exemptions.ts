@@ -1,4 +1,4 @@
-import type { WorkloadDefinition } from '../../../src/core/workloads/workload.js';
+import type { WorkloadDefinition } from '../../../src/core/workloads/workload.ts';
 
 interface Cell {
   readonly workload: WorkloadDefinition;

@@ -1,8 +1,8 @@
-import type { Fault } from './faults.js';
-import type { Machine } from './machine.js';
-import { actsAt } from './periods.js';
-import { amount, product } from './quantities.js';
-import type { Row } from './trace.js';
+import type { Fault } from './faults.ts';
+import type { Machine } from './machine.ts';
+import { actsAt } from './periods.ts';
+import { amount, product } from './quantities.ts';
+import type { Row } from './trace.ts';
 
 /** A lying disk has acknowledged a `claimed` write. The manual allows an `uncertain` write to survive or to be lost. */
 type State = 'pending' | 'claimed' | 'durable' | 'uncertain' | 'lost';

@@ -1,8 +1,8 @@
-import { reportedLinks } from './link-names.js';
-import type { Period } from './periods.js';
-import { amount } from './quantities.js';
-import type { Entry, ProbeScenario } from './scenario.js';
-import type { Row, TraceEvent } from './trace.js';
+import { reportedLinks } from './link-names.ts';
+import type { Period } from './periods.ts';
+import { amount } from './quantities.ts';
+import type { Entry, ProbeScenario } from './scenario.ts';
+import type { Row, TraceEvent } from './trace.ts';
 
 /** One occurrence of a fault. */
 export interface Fault extends Period {

@@ -1,9 +1,9 @@
-import { type Fault, messageDelayOf } from './faults.js';
-import type { Link } from './link.js';
-import type { Message } from './messages.js';
-import { firstOutside, isBetween } from './periods.js';
-import { sum } from './quantities.js';
-import type { Moment } from './trace.js';
+import { type Fault, messageDelayOf } from './faults.ts';
+import type { Link } from './link.ts';
+import type { Message } from './messages.ts';
+import { firstOutside, isBetween } from './periods.ts';
+import { sum } from './quantities.ts';
+import type { Moment } from './trace.ts';
 
 interface Schedule {
   /** When the first byte and the last byte leave the sender. */

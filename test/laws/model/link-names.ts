@@ -1,6 +1,6 @@
-import { combinations, without } from './collections.js';
-import type { LinkEnds } from './scenario.js';
-import type { TraceEvent } from './trace.js';
+import { combinations, without } from './collections.ts';
+import type { LinkEnds } from './scenario.ts';
+import type { TraceEvent } from './trace.ts';
 
 export function linkName({ from, to }: LinkEnds): string {
   return `${from}>${to}`;

@@ -1,11 +1,11 @@
-import { CONNECTED_PROBE } from '../probes/constants.js';
-import type { Fault } from './faults.js';
-import { linkName } from './link-names.js';
-import type { Machine } from './machine.js';
-import { actsAt, Speed } from './periods.js';
-import { amount, bounds, product, sum } from './quantities.js';
-import type { Entry, LinkSettings, ProbeScenario } from './scenario.js';
-import type { Moment, Row } from './trace.js';
+import { CONNECTED_PROBE } from '../probes/constants.ts';
+import type { Fault } from './faults.ts';
+import { linkName } from './link-names.ts';
+import type { Machine } from './machine.ts';
+import { actsAt, Speed } from './periods.ts';
+import { amount, bounds, product, sum } from './quantities.ts';
+import type { Entry, LinkSettings, ProbeScenario } from './scenario.ts';
+import type { Moment, Row } from './trace.ts';
 
 /** `reorder` delays a message by at most this many latencies. */
 const REORDER_LATENCIES = 10;

@@ -1,7 +1,7 @@
-import { type Fault, messageDelayOf } from './faults.js';
-import type { Period } from './periods.js';
-import { amount, product } from './quantities.js';
-import type { Moment, Row } from './trace.js';
+import { type Fault, messageDelayOf } from './faults.ts';
+import type { Period } from './periods.ts';
+import { amount, product } from './quantities.ts';
+import type { Moment, Row } from './trace.ts';
 
 const DEFAULT_GRACE = '30s';
 

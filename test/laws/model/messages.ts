@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Fault } from './faults.js';
-import type { Row } from './trace.js';
+import type { Fault } from './faults.ts';
+import type { Row } from './trace.ts';
 
 /** A message that has left its sender, and what happened to it and its copies. */
 export interface Message {

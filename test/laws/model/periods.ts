@@ -1,4 +1,4 @@
-import type { Moment } from './trace.js';
+import type { Moment } from './trace.ts';
 
 /** A period includes its start, but not its end. `endUs` is Infinity if it never ends. */
 export interface Period extends Moment {

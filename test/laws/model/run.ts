@@ -1,15 +1,15 @@
-import { SERVERS } from '../probes/constants.js';
-import { combinations, groupBy, nodeNames } from './collections.js';
-import { Disk } from './disk.js';
-import { type Fault, faultsOf } from './faults.js';
-import { type Flight, flightsOf } from './flights.js';
-import { Link } from './link.js';
-import { linkName } from './link-names.js';
-import { Machine } from './machine.js';
-import { messagesOf } from './messages.js';
-import { amount } from './quantities.js';
-import type { ProbeScenario } from './scenario.js';
-import type { Row, TraceEvent } from './trace.js';
+import { SERVERS } from '../probes/constants.ts';
+import { combinations, groupBy, nodeNames } from './collections.ts';
+import { Disk } from './disk.ts';
+import { type Fault, faultsOf } from './faults.ts';
+import { type Flight, flightsOf } from './flights.ts';
+import { Link } from './link.ts';
+import { linkName } from './link-names.ts';
+import { Machine } from './machine.ts';
+import { messagesOf } from './messages.ts';
+import { amount } from './quantities.ts';
+import type { ProbeScenario } from './scenario.ts';
+import type { Row, TraceEvent } from './trace.ts';
 
 /** A run of the probe, as the laws see it. */
 export interface Run {

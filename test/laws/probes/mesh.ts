@@ -1,5 +1,5 @@
-import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.js';
-import { LATE_LEADER_US } from './constants.js';
+import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.ts';
+import { LATE_LEADER_US } from './constants.ts';
 
 interface Ping {
   readonly type: 'Ping';

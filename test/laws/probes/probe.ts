@@ -1,5 +1,5 @@
-import { constant, defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.js';
-import { ALARM_US, JOB_US, LIES, SERVERS, TICK_US } from './constants.js';
+import { constant, defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.ts';
+import { ALARM_US, JOB_US, LIES, SERVERS, TICK_US } from './constants.ts';
 
 /** A `Saved` waits for the disk, and a `Beat` does not. */
 interface Numbered {

@@ -1,9 +1,9 @@
 // The cases of the first law: from a story's fault on, one node ignores one kind of message or timer.
 
-import { replacing, type Untyped } from '../verdicts/defects.js';
-import { harmsOf } from './look.js';
-import { type Change, load, protocolOf } from './run.js';
-import type { Story } from './stories.js';
+import { replacing, type Untyped } from '../verdicts/defects.ts';
+import { harmsOf } from './look.ts';
+import { type Change, load, protocolOf } from './run.ts';
+import type { Story } from './stories.ts';
 
 export interface Deafness {
   readonly story: Story;

@@ -1,8 +1,8 @@
 // The kinds of lasting harm. Each function describes its instances in a sighting.
 
-import { distinct } from '../model/collections.js';
-import type { Untyped } from '../verdicts/defects.js';
-import type { Story } from './stories.js';
+import { distinct } from '../model/collections.ts';
+import type { Untyped } from '../verdicts/defects.ts';
+import type { Story } from './stories.ts';
 
 /** The status of a running server, with its `id`, `name`, `role` and `reportedSuspects`. */
 type Server = Untyped;

@@ -1,10 +1,10 @@
 // Looks for lasting harm without the simulator's liveness checks: it lets the same seed settle for long, and then reads
 // the servers' statuses, their suspicions and the clients' operations.
 
-import type { Untyped } from '../verdicts/defects.js';
-import { HARMS, type Sighting } from './harms.js';
-import { type Change, load, protocolOf, RUN_FOR_MS } from './run.js';
-import type { Story } from './stories.js';
+import type { Untyped } from '../verdicts/defects.ts';
+import { HARMS, type Sighting } from './harms.ts';
+import { type Change, load, protocolOf, RUN_FOR_MS } from './run.ts';
+import type { Story } from './stories.ts';
 
 const SETTLE_MS = 20_000;
 /** Only the second half of the settle phase counts. Every story has had time to recover before it. */

@@ -1,9 +1,9 @@
 // Runs a story through the public library.
 
-import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
-import type { Fields } from '../model/scenario.js';
-import type { Untyped } from '../verdicts/defects.js';
-import type { Story } from './stories.js';
+import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { Untyped } from '../verdicts/defects.ts';
+import type { Story } from './stories.ts';
 
 const SEED = 1;
 export const RUN_FOR_MS = 3000;

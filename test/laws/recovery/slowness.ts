@@ -1,9 +1,9 @@
 // The cases of the second law: one timeout is many times as long.
 
-import { combinations } from '../model/collections.js';
-import type { Fields } from '../model/scenario.js';
-import { load, protocolOf } from './run.js';
-import type { Story } from './stories.js';
+import { combinations } from '../model/collections.ts';
+import type { Fields } from '../model/scenario.ts';
+import { load, protocolOf } from './run.ts';
+import type { Story } from './stories.ts';
 
 const FACTORS = [10, 100, 1000];
 const CLIENT_TIMEOUT = '100ms';

@@ -1,6 +1,6 @@
 // Short scenarios that each built-in protocol survives. Their options bring the protocol's rarer messages and timers into play.
 
-import type { Fields } from '../model/scenario.js';
+import type { Fields } from '../model/scenario.ts';
 
 export interface Story {
   readonly protocol: string;

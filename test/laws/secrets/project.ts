@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
-import { reporters } from '../../../src/report/reporters/registry.js';
-import { coldSplitbrain, directoryWith } from '../../cli/binary.js';
+import { reporters } from '../../../src/report/reporters/registry.ts';
+import { coldSplitbrain, directoryWith } from '../../cli/binary.ts';
 
 /**
  * A planted secret starts with `FAKE`, so that a part of one is found too. The exception is `postgres`, which splitbrain

@@ -2,8 +2,8 @@
 
 import type { Option } from 'commander';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { reportLostOptions } from '../../../src/cli/lost-options.js';
-import { createProgram } from '../../../src/cli/program.js';
+import { reportLostOptions } from '../../../src/cli/lost-options.ts';
+import { createProgram } from '../../../src/cli/program.ts';
 
 const commands = createProgram(() => {}).commands.filter(({ options }) => options.some(({ required }) => required));
 

@@ -3,19 +3,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { conditions } from '../../../src/core/checkers/conditions/registry.js';
-import type { Json, Model } from '../../../src/core/models/model.js';
-import { models } from '../../../src/core/models/registry.js';
-import { checkHistory } from '../../../src/tools/check/node/index.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { conditions } from '../../../src/core/checkers/conditions/registry.ts';
+import type { Json, Model } from '../../../src/core/models/model.ts';
+import { models } from '../../../src/core/models/registry.ts';
+import { checkHistory } from '../../../src/tools/check/node/index.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 import {
   draws,
   type GeneratorOptions,
   generateHistory,
   type Random,
   randomOf,
-} from '../../core/checkers/linearizability/generate.js';
-import { sized } from '../../size.js';
+} from '../../core/checkers/linearizability/generate.ts';
+import { sized } from '../../size.ts';
 
 const SEEDS = Array.from({ length: sized(4, 100) }, (_, seed) => seed);
 const UPDATES = 10;

@@ -4,8 +4,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { workloads } from '../../../src/core/workloads/registry.js';
-import { root } from '../../cli/binary.js';
+import { workloads } from '../../../src/core/workloads/registry.ts';
+import { root } from '../../cli/binary.ts';
 
 // The store imports the built package, so the test must use the same copy of the workloads.
 const require = createRequire(import.meta.url);

@@ -1,10 +1,10 @@
 // The law: a function of the library accepts every option in its type, and refuses any other.
 
 import { afterAll, describe, expect, it } from 'vitest';
-import * as core from '../../../src/api/index.js';
-import * as commands from '../../../src/api/node/index.js';
-import { PublicTypes } from '../../api/types/public-types.js';
-import { passing, root } from '../../cli/binary.js';
+import * as core from '../../../src/api/index.ts';
+import * as commands from '../../../src/api/node/index.ts';
+import { PublicTypes } from '../../api/types/public-types.ts';
+import { passing, root } from '../../cli/binary.ts';
 
 const types = new PublicTypes(root);
 afterAll(() => types.close());

@@ -1,10 +1,10 @@
 // Lists the timed crashes of a program, and runs one.
 
 import { join } from 'node:path';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadSource } from '../../../src/operations/load/load.js';
-import type { Fields } from '../model/scenario.js';
-import type { Step } from './programs.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadSource } from '../../../src/operations/load/load.ts';
+import type { Fields } from '../model/scenario.ts';
+import type { Step } from './programs.ts';
 
 const START_MS = 100;
 const SYNC_MS = 10;

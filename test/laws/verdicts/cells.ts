@@ -1,9 +1,9 @@
 // The columns of the grid: the unit of time, the length of the settle phase, and the way to ask for the property.
 
-import { sized } from '../../size.js';
-import type { Fields } from '../model/scenario.js';
-import { shuffled } from '../model/shuffled.js';
-import type { Subject, Variant } from './subjects.js';
+import { sized } from '../../size.ts';
+import type { Fields } from '../model/scenario.ts';
+import { shuffled } from '../model/shuffled.ts';
+import type { Subject, Variant } from './subjects.ts';
 
 /** `early` and `late` are deadlines at half of the settle phase and at its end. The others are values of `after`. */
 const WRITTEN_LIMITS = ['early', 'late', 'start', 'anytime', 'crash', 'crash.end'] as const;

@@ -1,10 +1,10 @@
 // Runs one cell through the public library.
 
-import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
-import { livenessOf } from '../../../src/core/checkers/liveness/registry.js';
-import type { Fields } from '../model/scenario.js';
-import { type Cell, expectOf, microsecondsIn, scenarioOf } from './cells.js';
-import type { Untyped } from './defects.js';
+import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.ts';
+import { livenessOf } from '../../../src/core/checkers/liveness/registry.ts';
+import type { Fields } from '../model/scenario.ts';
+import { type Cell, expectOf, microsecondsIn, scenarioOf } from './cells.ts';
+import type { Untyped } from './defects.ts';
 
 export const LIVENESS_PROPERTIES = protocols.flatMap((protocol) => livenessOf(protocol).map(({ name }) => name));
 

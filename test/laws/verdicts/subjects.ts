@@ -1,8 +1,8 @@
 // The rows of the grid: a protocol and a liveness property, with correct controls and with defects that last for ever.
 // All times are in the milliseconds of the unscaled scenario.
 
-import type { Fields } from '../model/scenario.js';
-import { both, type Defect, ignores, ignoresAborts, suspectsLiveNode, trustsCrashedNode } from './defects.js';
+import type { Fields } from '../model/scenario.ts';
+import { both, type Defect, ignores, ignoresAborts, suspectsLiveNode, trustsCrashedNode } from './defects.ts';
 
 export interface Variant {
   readonly defect?: Defect;

@@ -2,15 +2,15 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { UsageError } from '../../../src/core/options/usage-error.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Override } from '../../../src/core/scenario/load.js';
-import { parseConfig } from '../../../src/io/product-config.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { loadSource, readSources, type ScenarioSource } from '../../../src/operations/load/load.js';
-import { configPathsOf, withReferencedFiles } from '../../../src/operations/load/referenced-files.js';
-import { directoryWith, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import { UsageError } from '../../../src/core/options/usage-error.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Override } from '../../../src/core/scenario/load.ts';
+import { parseConfig } from '../../../src/io/product-config.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { loadSource, readSources, type ScenarioSource } from '../../../src/operations/load/load.ts';
+import { configPathsOf, withReferencedFiles } from '../../../src/operations/load/referenced-files.ts';
+import { directoryWith, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
 
 function loaded(scenario: string, files: Readonly<Record<string, string | Buffer>>) {
   const directory = temporaryDirectory();

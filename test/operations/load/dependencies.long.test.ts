@@ -3,10 +3,10 @@
 import { realpathSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Override } from '../../../src/core/scenario/load.js';
-import { forwardSlashes } from '../../../src/io/files.js';
-import { dependenciesOf } from '../../../src/operations/load/project/dependencies.js';
-import { directoryWith } from '../../cli/binary.js';
+import type { Override } from '../../../src/core/scenario/load.ts';
+import { forwardSlashes } from '../../../src/io/files.ts';
+import { dependenciesOf } from '../../../src/operations/load/project/dependencies.ts';
+import { directoryWith } from '../../cli/binary.ts';
 
 const PROGRAM = 'protocol: { main: ./main.js }';
 const FILES = {

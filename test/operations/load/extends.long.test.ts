@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { directoryWith, splitbrain } from '../../cli/binary.js';
+import { library } from '../../api/built.ts';
+import { directoryWith, splitbrain } from '../../cli/binary.ts';
 
 const base = `scenario: base
 skip: only extended

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import * as core from '../../../src/api/core.js';
-import * as whole from '../../../src/api/index.js';
-import { libraryEntryFor } from '../../../src/operations/load/library-entry.js';
-import { directoryWith } from '../../cli/binary.js';
+import * as core from '../../../src/api/core.ts';
+import * as whole from '../../../src/api/index.ts';
+import { libraryEntryFor } from '../../../src/operations/load/library-entry.ts';
+import { directoryWith } from '../../cli/binary.ts';
 
 function entryFor(code: string): string {
   const url = pathToFileURL(join(directoryWith({ 'a b.js': code }), 'a b.js'));

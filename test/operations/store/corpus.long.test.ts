@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { hunt, reloadProtocols, WorkerPool } from '../../../src/api/node/index.js';
-import { writeLock } from '../../api/locks.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { hunt, reloadProtocols, WorkerPool } from '../../../src/api/node/index.ts';
+import { writeLock } from '../../api/locks.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 
 const UNUSED_TRIGGER = 'faults: [{ when: { send: Ask, nth: 1000 }, message: drop }]\n';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { explainFailures } from '../../../src/operations/sweeps/explain-failures.js';
-import type { Subject } from '../../../src/operations/workers/jobs/subject.js';
-import type { WorkerPool } from '../../../src/operations/workers/pool/pool.js';
-import { Stop } from '../../../src/operations/workers/pool/stop.js';
-import { failed } from '../../report/fixtures.js';
+import { explainFailures } from '../../../src/operations/sweeps/explain-failures.ts';
+import type { Subject } from '../../../src/operations/workers/jobs/subject.ts';
+import type { WorkerPool } from '../../../src/operations/workers/pool/pool.ts';
+import { Stop } from '../../../src/operations/workers/pool/stop.ts';
+import { failed } from '../../report/fixtures.ts';
 
 it.each([
   ['interrupt', 'the command was interrupted'],

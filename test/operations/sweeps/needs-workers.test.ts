@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { needsWorkers } from '../../../src/operations/sweeps/needs-workers.js';
+import { needsWorkers } from '../../../src/operations/sweeps/needs-workers.ts';
 
 /** The first seeds of Raft take far longer than the later ones, because their code is not yet optimised. */
 const raftSeeds = (seeds: number) => ({ seeds, events: seeds * 26_000, elapsedMs: 1_000 + seeds * 25 });

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { splitbrain } from '../../cli/binary.js';
+import { library, written } from '../../api/built.ts';
+import { splitbrain } from '../../cli/binary.ts';
 
 const { run, explore, hunt, merge, validate, replay, WorkerPool } = library;
 const pool = new WorkerPool({ size: 1 });

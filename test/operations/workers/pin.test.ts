@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { pinned } from '../../../src/operations/workers/jobs/shrink/pin.js';
-import { recorded, scenarioOf } from '../../core/runner/scenario-of.js';
+import { pinned } from '../../../src/operations/workers/jobs/shrink/pin.ts';
+import { recorded, scenarioOf } from '../../core/runner/scenario-of.ts';
 
 it('pins the faults of a scenario, but not the crashes that its steps repeat', () => {
   const faults = [{ at: '100ms', pause: 'n1', for: '200ms' }];

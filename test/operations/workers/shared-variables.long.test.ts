@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
+import { library, written } from '../../api/built.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { documentOf, loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { ending, passes, rounderTimes } from '../../../src/operations/workers/jobs/shrink/passes.js';
-import { ShrinkSearch } from '../../../src/operations/workers/jobs/shrink/shrink.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
-import type { Failing } from '../../../src/report/results/shrinking.js';
+import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { documentOf, loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { ending, passes, rounderTimes } from '../../../src/operations/workers/jobs/shrink/passes.ts';
+import { ShrinkSearch } from '../../../src/operations/workers/jobs/shrink/shrink.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
+import type { Failing } from '../../../src/report/results/shrinking.ts';
 
 it('rounds the time of a fault, but never up to settle, where the fault would end immediately', () => {
   const document = { run: { for: '100ms' }, faults: [{ at: '65300us', crash: 'n1' }] };

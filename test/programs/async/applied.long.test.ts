@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { splitbrain } from '../../cli/binary.js';
-import { program, project } from './simulate.js';
+import { splitbrain } from '../../cli/binary.ts';
+import { program, project } from './simulate.ts';
 
 function run(value: string) {
   const directory = project({

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { dependenciesOf } from '../../../src/operations/load/project/dependencies.js';
-import { library } from '../../api/built.js';
-import { sharedDirectoryWith, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { missing, visit } from '../../web/browser.js';
-import { program, project } from './simulate.js';
+import { dependenciesOf } from '../../../src/operations/load/project/dependencies.ts';
+import { library } from '../../api/built.ts';
+import { sharedDirectoryWith, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { missing, visit } from '../../web/browser.ts';
+import { program, project } from './simulate.ts';
 
 /** Fails if a node restarts, and sends values that would reveal the machine's time zone and locale. */
 const files = {

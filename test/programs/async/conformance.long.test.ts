@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../cli/binary.js';
-import type { TestNode } from './programs/cases.js';
-import { project, scenarioOf, simulate } from './simulate.js';
+import { root } from '../../cli/binary.ts';
+import type { TestNode } from './programs/cases.ts';
+import { project, scenarioOf, simulate } from './simulate.ts';
 
 /** The result of each case of a program. */
 type Results = Readonly<Record<string, unknown>>;

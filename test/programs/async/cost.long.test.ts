@@ -1,20 +1,20 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { pluginOf } from '../../../src/core/runner/plugin.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { isCostly } from '../../../src/core/runner/work.js';
-import { probedTimers, probing } from '../../../src/core/scenario/periods/probe.js';
-import { reloadProtocols } from '../../../src/io/load-settings.js';
-import { findWeakestCrash } from '../../../src/operations/workers/jobs/programs/weakest-crash.js';
-import { ShrinkSearch } from '../../../src/operations/workers/jobs/shrink/shrink.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/tools/hunt/generate/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.js';
-import { load, program, project } from './simulate.js';
+import { pluginOf } from '../../../src/core/runner/plugin.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { isCostly } from '../../../src/core/runner/work.ts';
+import { probedTimers, probing } from '../../../src/core/scenario/periods/probe.ts';
+import { reloadProtocols } from '../../../src/io/load-settings.ts';
+import { findWeakestCrash } from '../../../src/operations/workers/jobs/programs/weakest-crash.ts';
+import { ShrinkSearch } from '../../../src/operations/workers/jobs/shrink/shrink.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { probe } from '../../../src/tools/hunt/generate/probe.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.ts';
+import { load, program, project } from './simulate.ts';
 
 /** An empty loop counts as work, but takes almost no time. */
 const loop = (iterations: number) => `for (let i = 0; i < ${iterations}; i += 1);`;

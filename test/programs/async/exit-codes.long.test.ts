@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.js';
+import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.ts';
 
 const SETS_CODE = 'if (!(await keepsWrite())) process.exitCode = 1;';
 /** The code is reported once: as one failure, and without a warning. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/tools/hunt/generate/probe.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import { load, program, project, simulateBody } from './simulate.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { probe } from '../../../src/tools/hunt/generate/probe.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import { load, program, project, simulateBody } from './simulate.ts';
 
 /** Changes a file every 100 ms after its start. */
 const CHANGES = `const fs = await import('node:fs');

@@ -1,6 +1,6 @@
 /** What a program that wraps a library can rely on. */
 import { describe, expect, it } from 'vitest';
-import { load, program, project, simulateBody } from './simulate.js';
+import { load, program, project, simulateBody } from './simulate.ts';
 
 describe('a second handler', () => {
   const warningsOf = async (body: string) => JSON.stringify((await simulateBody(body)).result);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/tools/hunt/generate/probe.js';
-import { omittedFaults } from '../../../src/tools/hunt/generate/programs/coverage.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { type Files, load, program, project, simulateBody } from './simulate.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { probe } from '../../../src/tools/hunt/generate/probe.ts';
+import { omittedFaults } from '../../../src/tools/hunt/generate/programs/coverage.ts';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { type Files, load, program, project, simulateBody } from './simulate.ts';
 
 /** A set that starts a new log at every start. */
 const store = (onError: string) =>

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { format } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../cli/binary.js';
-import { scenarioOf, simulate, simulateBody } from './simulate.js';
+import { root } from '../../cli/binary.ts';
+import { scenarioOf, simulate, simulateBody } from './simulate.ts';
 
 const directory = join(root, 'test/programs/async/parity');
 const resultsIn = (lines: readonly string[]) => new Map<string, object>(lines.map((line) => JSON.parse(line)));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../size.js';
-import { project, scenarioOf, simulate } from './simulate.js';
+import { sized } from '../../size.ts';
+import { project, scenarioOf, simulate } from './simulate.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 const PRELUDE = `import { createServer } from 'node:http';

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { defineAsync } from '../../../src/programs/async/define.js';
-import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.js';
-import { sized } from '../../size.js';
-import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { defineAsync } from '../../../src/programs/async/define.ts';
+import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.ts';
+import { sized } from '../../size.ts';
+import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.ts';
 
 const restart = { faults: [{ at: '500ms', restart: 'n1' }] };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { load, project, scenarioOf } from './simulate.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { load, project, scenarioOf } from './simulate.ts';
 
 const SERVER = `export default (node) => {
   const isStuck = Math.random() < Number(process.env.STUCK);

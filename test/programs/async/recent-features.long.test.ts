@@ -1,8 +1,8 @@
 /** Correct code that uses recent features of Node passes or is inconclusive, and a mistake beside it still fails. */
 
 import { describe, expect, it } from 'vitest';
-import { AsyncDisposableStack } from '../../../src/programs/async/guest/web/disposable-stack.js';
-import { type Files, project, scenarioOf, simulate } from './simulate.js';
+import { AsyncDisposableStack } from '../../../src/programs/async/guest/web/disposable-stack.ts';
+import { type Files, project, scenarioOf, simulate } from './simulate.ts';
 
 async function resultOf(script: string, files: Files = {}) {
   const used = ['assert', 'fs', 'util', 'zlib'].filter((name) => script.includes(`${name}.`));

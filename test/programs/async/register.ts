@@ -1,7 +1,7 @@
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { sharedDirectoryWith } from '../../cli/binary.js';
-import { scenarioOf } from './simulate.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { sharedDirectoryWith } from '../../cli/binary.ts';
+import { scenarioOf } from './simulate.ts';
 
 /** A register over HTTP and HTTPS. If FORGETS is set, it acknowledges a write and keeps nothing. */
 const SERVER = `

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { timelineRows } from '../../../src/report/counterexample/format-timeline.js';
-import { diagnose } from '../../../src/report/diagnosis/index.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { type Files, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
+import { timelineRows } from '../../../src/report/counterexample/format-timeline.ts';
+import { diagnose } from '../../../src/report/diagnosis/index.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { type Files, program, project, scenarioOf, simulate, simulateBody } from './simulate.ts';
 
 const run = async (files: Files, fields: object) => simulate(await scenarioOf(project(files), fields));
 

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { project, scenarioOf, simulate } from './simulate.js';
+import { project, scenarioOf, simulate } from './simulate.ts';
 
 const PRELUDE = `
 import dgram from 'node:dgram';

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { loadSource } from '../../../src/operations/load/load.js';
-import { withReferencedFiles } from '../../../src/operations/load/referenced-files.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { loadSource } from '../../../src/operations/load/load.ts';
+import { withReferencedFiles } from '../../../src/operations/load/referenced-files.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 
 export type Files = Readonly<Record<string, string>>;
 

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../size.js';
-import { oneOf, registerWith } from './register.js';
-import { scenarioOf, simulate } from './simulate.js';
+import { sampled } from '../../size.ts';
+import { oneOf, registerWith } from './register.ts';
+import { scenarioOf, simulate } from './simulate.ts';
 
 const PLAIN_PASS = { verdict: 'pass', messages: [] };
 

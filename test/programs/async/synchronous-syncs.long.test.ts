@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
-import { windowInWords } from '../../../src/report/processes/file-windows.js';
-import { fileWindowsIn } from '../../../src/report/processes/find-windows.js';
-import { scenarioOf, simulate } from './simulate.js';
+import { describeTrace } from '../../../src/report/counterexample/counterexample.ts';
+import { windowInWords } from '../../../src/report/processes/file-windows.ts';
+import { fileWindowsIn } from '../../../src/report/processes/find-windows.ts';
+import { scenarioOf, simulate } from './simulate.ts';
 
 type Steps = readonly ('file' | 'awaitFile' | 'rename' | 'directory' | 'awaitDirectory' | 'sleep' | 'reply')[];
 

@@ -3,9 +3,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import * as vitest from 'vitest';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../cli/binary.js';
-import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.js';
-import { scenarioOf, simulate } from './simulate.js';
+import { root } from '../../cli/binary.ts';
+import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.ts';
+import { scenarioOf, simulate } from './simulate.ts';
 
 const ASSERTION = "assert(await keepsWrite(), 'the write was lost');";
 const BODY = `async () => { ${ASSERTION} }`;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
 
 /** Returns the seconds that an upload of 100 KB takes at 10 KB/s. Headers add 6% to the 10 seconds of data. */
 async function uploadSeconds(fault: object, beforeWriting: string, byte = 120): Promise<number> {

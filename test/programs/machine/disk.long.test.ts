@@ -1,6 +1,6 @@
 /** The settings and faults of a disk, as a scenario with a Node.js program uses them. */
 import { expect, it } from 'vitest';
-import { load, program, project, scenarioOf, simulate } from '../async/simulate.js';
+import { load, program, project, scenarioOf, simulate } from '../async/simulate.ts';
 
 const scenarioWith = (body: string, fields: object) =>
   scenarioOf(project({ 'main.ts': `import fs from 'node:fs';\n${program(body)}` }), fields);

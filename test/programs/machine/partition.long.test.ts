@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
 
 it('a partition that delays only the end of a stream has had an effect', async () => {
   const directory = project({

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { sampled, sized } from '../../size.js';
+import { library, written } from '../../api/built.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { sampled, sized } from '../../size.ts';
 
 const here = (name: string) => join(import.meta.dirname, name);
 const casesIn = (name: string) => readFileSync(here(name), 'utf8').match(/^[^#\n].*/gm)!;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { writeDocument } from '../../../src/core/scenario/text/document.js';
-import { challengeNamed, scenarioText } from '../../../src/tools/maelstrom/scenario-file.js';
-import { loadWith } from '../../protocols/programs/fake-program.js';
-import { fieldsOf } from './command-line.js';
+import { writeDocument } from '../../../src/core/scenario/text/document.ts';
+import { challengeNamed, scenarioText } from '../../../src/tools/maelstrom/scenario-file.ts';
+import { loadWith } from '../../protocols/programs/fake-program.ts';
+import { fieldsOf } from './command-line.ts';
 
 const BROADCAST = '-w broadcast --time-limit 20';
 const EFFICIENT = `${BROADCAST} --node-count 25 --rate 100 --latency 100`;

@@ -1,8 +1,8 @@
-import { createProgram } from '../../../src/cli/program.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenarioText } from '../../../src/tools/maelstrom/scenario-file.js';
-import { type ScenarioFields, translate } from '../../../src/tools/maelstrom/translate.js';
-import { type FakeProgram, loadWith } from '../../protocols/programs/fake-program.js';
+import { createProgram } from '../../../src/cli/program.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenarioText } from '../../../src/tools/maelstrom/scenario-file.ts';
+import { type ScenarioFields, translate } from '../../../src/tools/maelstrom/translate.ts';
+import { type FakeProgram, loadWith } from '../../protocols/programs/fake-program.ts';
 
 /** Parses the flags of `maelstrom test` as the command does, and returns the scenario. */
 export function fieldsOf(line: string): ScenarioFields {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fieldsOf } from './command-line.js';
+import { fieldsOf } from './command-line.ts';
 
 describe('maelstrom test', () => {
   it("has Maelstrom's defaults", () => {

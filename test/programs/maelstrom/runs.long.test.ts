@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { type FakeProgram, runWith } from '../../protocols/programs/fake-program.js';
-import { loadTest, runTest } from './command-line.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { type FakeProgram, runWith } from '../../protocols/programs/fake-program.ts';
+import { loadTest, runTest } from './command-line.ts';
 
 const samples = ({ metrics }: RunResult, name: string) =>
   metrics[name]!.map(({ value }) => value!).sort((a, b) => a - b);

@@ -2,13 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { CALL_NAMES } from '../../../src/programs/native/abi/call-names.js';
-import * as constants from '../../../src/programs/native/abi/constants.js';
-import { be16, i32, i64, Struct, u32 } from '../../../src/programs/native/abi/struct.js';
-import * as structs from '../../../src/programs/native/abi/structs.js';
-import { CALLS } from '../../../src/programs/native/calls/table.js';
-import { E } from '../../../src/programs/native/errno.js';
-import { find, isSupported } from './scenarios.js';
+import { CALL_NAMES } from '../../../src/programs/native/abi/call-names.ts';
+import * as constants from '../../../src/programs/native/abi/constants.ts';
+import { be16, i32, i64, Struct, u32 } from '../../../src/programs/native/abi/struct.ts';
+import * as structs from '../../../src/programs/native/abi/structs.ts';
+import { CALLS } from '../../../src/programs/native/calls/table.ts';
+import { E } from '../../../src/programs/native/errno.ts';
+import { find, isSupported } from './scenarios.ts';
 
 const claim = (expression: string) => `_Static_assert(${expression}, "${expression}");`;
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { systemCallReference } from '../../../src/programs/native/calls/reference.js';
-import { CALLS } from '../../../src/programs/native/calls/table.js';
-import { OPTION_GROUPS } from '../../../src/programs/native/descriptions/socket-options.js';
+import { systemCallReference } from '../../../src/programs/native/calls/reference.ts';
+import { CALLS } from '../../../src/programs/native/calls/table.ts';
+import { OPTION_GROUPS } from '../../../src/programs/native/descriptions/socket-options.ts';
 
 const lines = systemCallReference().details.flatMap((section) => section.lines);
 

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { library, written } from '../../api/built.js';
-import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { library, written } from '../../api/built.ts';
+import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { find, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -2,11 +2,11 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { PT_LOAD } from '../../../src/programs/native/abi/constants.js';
-import { ElfHeader, ElfSegment } from '../../../src/programs/native/abi/structs.js';
-import { written } from '../../api/built.js';
-import { binary, temporaryDirectory } from '../../cli/binary.js';
-import { compiled, find, isSupported, shell } from './scenarios.js';
+import { PT_LOAD } from '../../../src/programs/native/abi/constants.ts';
+import { ElfHeader, ElfSegment } from '../../../src/programs/native/abi/structs.ts';
+import { written } from '../../api/built.ts';
+import { binary, temporaryDirectory } from '../../cli/binary.ts';
+import { compiled, find, isSupported, shell } from './scenarios.ts';
 
 const ADDRESSES = `void *map(long size, int flags) { return mmap(0, size, PROT_READ | PROT_WRITE, MAP_ANONYMOUS | flags, -1, 0); }
   void handle(int signal) { puts("handled"); }

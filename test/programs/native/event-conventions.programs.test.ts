@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.js';
-import { directoryWith, splitbrain } from '../../cli/binary.js';
+import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.ts';
+import { directoryWith, splitbrain } from '../../cli/binary.ts';
 
 const scenario = `scenario: a
 protocol:

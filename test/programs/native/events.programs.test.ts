@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { splitbrain } from '../../cli/binary.js';
-import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { splitbrain } from '../../cli/binary.ts';
+import { find, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

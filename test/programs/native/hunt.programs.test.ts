@@ -1,18 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { userCode } from '../../../src/io/load-settings.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/tools/hunt/generate/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { uncheckedWarning } from '../../../src/tools/hunt/generate/programs/coverage.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.js';
-import { library } from '../../api/built.js';
-import { load, project } from '../async/simulate.js';
-import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { userCode } from '../../../src/io/load-settings.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { probe } from '../../../src/tools/hunt/generate/probe.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { uncheckedWarning } from '../../../src/tools/hunt/generate/programs/coverage.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { probeCacheOf } from '../../../src/tools/hunt/node/probe-cache.ts';
+import { library } from '../../api/built.ts';
+import { load, project } from '../async/simulate.ts';
+import { compiled, find, isSupported, scenario, shell } from './scenarios.ts';
 
 it.runIf(isSupported)('hunts programs that report their own operations, and never restarts a test', async () => {
   const report = (type: string) => `echo '{"process":0,"type":"${type}","f":"write","value":1}' >> $SPLITBRAIN_EVENTS`;

@@ -3,8 +3,8 @@ import { chownSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, vi } from 'vitest';
-import { sized } from '../../size.js';
-import { find, isSupported } from './scenarios.js';
+import { sized } from '../../size.ts';
+import { find, isSupported } from './scenarios.ts';
 
 /** The arguments in the `prepare` of the bundled systems. Any others go to the real initdb. */
 const ARGUMENTS = ['--username=postgres', '--auth=trust', '--no-sync'];

@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { written } from '../../api/built.js';
-import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { written } from '../../api/built.ts';
+import { root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
 
 const isSupported = process.platform === 'linux' && process.arch === 'x64';
 const has = (program: string) => spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
-import { isSupported } from './scenarios.js';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
+import { isSupported } from './scenarios.ts';
 
 const BYTES = 800_000;
 const BYTES_PER_SECOND = 100_000;

@@ -1,12 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { LIMITS } from '../../../src/programs/native/limits.js';
-import { library, written } from '../../api/built.js';
-import { binary, root } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { scenarioOf, simulate } from '../async/simulate.js';
-import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { LIMITS } from '../../../src/programs/native/limits.ts';
+import { library, written } from '../../api/built.ts';
+import { binary, root } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { scenarioOf, simulate } from '../async/simulate.ts';
+import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { binary, splitbrain } from '../../cli/binary.js';
-import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { binary, splitbrain } from '../../cli/binary.ts';
+import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -4,10 +4,10 @@ import { chmodSync, existsSync, readdirSync, readFileSync, statfsSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { binary, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { compiled, find, firstFailure, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { library, written } from '../../api/built.ts';
+import { binary, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { compiled, find, firstFailure, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const EXT4_MAGIC = 0xef53;
 

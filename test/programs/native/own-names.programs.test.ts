@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.js';
-import { directoryWith, splitbrain } from '../../cli/binary.js';
+import { problemWithNativePrograms } from '../../../src/programs/shared/node/platforms.ts';
+import { directoryWith, splitbrain } from '../../cli/binary.ts';
 
 const NAMES = ['after', 'bin', 'events', 'restart', 'restartDelay', 'find', 'mayStop', 'observe', 'repeatEvery'];
 const each = (value: string) => NAMES.map((name) => `${name}: ${value}`).join(', ');

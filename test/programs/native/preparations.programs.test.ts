@@ -1,11 +1,11 @@
 import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { userCode } from '../../../src/io/load-settings.js';
-import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.js';
-import { cachedPreparation } from '../../../src/programs/native/node/preparations.js';
-import { directoryImage } from '../../../src/programs/os/fs/image.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { userCode } from '../../../src/io/load-settings.ts';
+import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.ts';
+import { cachedPreparation } from '../../../src/programs/native/node/preparations.ts';
+import { directoryImage } from '../../../src/programs/os/fs/image.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 
 afterEach(() => {
   userCode.onNotice = null;

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { splitbrain } from '../../cli/binary.js';
-import { project } from '../async/simulate.js';
-import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { splitbrain } from '../../cli/binary.ts';
+import { project } from '../async/simulate.ts';
+import { find, isSupported, replayIn, scenario, shell } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

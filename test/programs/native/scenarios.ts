@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { library, written } from '../../api/built.js';
+import { library, written } from '../../api/built.ts';
 
 const MOST_SEEDS = 20;
 const PRELUDE = join(import.meta.dirname, 'prelude.h');

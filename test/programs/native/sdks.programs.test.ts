@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { find, isSupported, replayIn, scenario } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { find, isSupported, replayIn, scenario } from './scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { find, isSupported, replayIn, scenario } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { find, isSupported, replayIn, scenario } from './scenarios.ts';
 
 /** Steps in the notation of sequences.c. */
 type Sequence = readonly string[];

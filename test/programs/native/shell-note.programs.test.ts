@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { isSupported, scenario } from './scenarios.js';
+import { library } from '../../api/built.ts';
+import { isSupported, scenario } from './scenarios.ts';
 
 it.runIf(isSupported)('names the syntax that makes sh interpret a word', async () => {
   const { text } = await library.run(scenario({ a: 'true List<String> x' }), { jobs: 1, seed: 1 });

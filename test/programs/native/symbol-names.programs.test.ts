@@ -1,8 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { readableName } from '../../../src/programs/native/node/inspection/symbol-names.js';
-import { temporaryDirectory } from '../../cli/binary.js';
-import { find } from './scenarios.js';
+import { readableName } from '../../../src/programs/native/node/inspection/symbol-names.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
+import { find } from './scenarios.ts';
 
 it.each([
   ['_ZN5mongo4repl15OplogWriterImpl4_runEv', 'mongo::repl::OplogWriterImpl::_run'],

@@ -3,12 +3,12 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { hasFailover, scenarioOf } from '../../../scripts/preset-faults.js';
-import { library, written } from '../../api/built.js';
-import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
-import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sampled, sized } from '../../size.js';
-import { useSharedCluster } from './initdb.js';
-import { firstFailure } from './scenarios.js';
+import { library, written } from '../../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.ts';
+import { root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sampled, sized } from '../../size.ts';
+import { useSharedCluster } from './initdb.ts';
+import { firstFailure } from './scenarios.ts';
 
 const isSupported = process.platform === 'linux' && process.arch === 'x64';
 const places = [...(process.env.PATH ?? '').split(':'), '/usr/lib', '/usr/share/zookeeper/bin'];

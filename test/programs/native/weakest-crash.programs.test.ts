@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
+import { library, written } from '../../api/built.ts';
+import { compiled, find, isSupported, scenario, shell } from './scenarios.ts';
 
 /** A server that runs `first` at its first start, and must pass `check` at its second. */
 async function reportOf(first: string, check: string) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { fieldsOf, isKind } from '../../../src/programs/shared/observations/kinds.js';
-import { reportedSafety } from '../../../src/programs/shared/observations/properties.js';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
-import { isSupported } from '../native/scenarios.js';
-import { reporting, type Step, violated } from './scripted.js';
+import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { fieldsOf, isKind } from '../../../src/programs/shared/observations/kinds.ts';
+import { reportedSafety } from '../../../src/programs/shared/observations/properties.ts';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
+import { isSupported } from '../native/scenarios.ts';
+import { reporting, type Step, violated } from './scripted.ts';
 
 /** Translates a row of a built-in protocol's trace to what a program would report. */
 function stepsOf(row: TraceRow): readonly Step[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
-import { isSupported, scenario } from '../native/scenarios.js';
+import { library } from '../../api/built.ts';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
+import { isSupported, scenario } from '../native/scenarios.ts';
 
 const ROLE = { match: '^is (?<role>\\S+) in (?<epoch>\\S+)$' };
 const APPLY = { match: '^applied (?<index>\\d+) (?<command>.*)', observe: 'apply' };

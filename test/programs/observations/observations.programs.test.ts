@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
-import { library } from '../../api/built.js';
-import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { load, project, scenarioOf, simulate } from '../async/simulate.js';
-import { find, isSupported, scenario, shell } from '../native/scenarios.js';
-import { reporting, type Step, violated } from './scripted.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.ts';
+import { library } from '../../api/built.ts';
+import { splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { load, project, scenarioOf, simulate } from '../async/simulate.ts';
+import { find, isSupported, scenario, shell } from '../native/scenarios.ts';
+import { reporting, type Step, violated } from './scripted.ts';
 
 /** Runs an async program that reports the same steps at the same times. */
 async function reportingFromMain(steps: readonly Step[], fields: object = {}) {

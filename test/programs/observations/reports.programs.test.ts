@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { parseExact } from '../../../src/core/models/exact-json.js';
-import type { Json } from '../../../src/core/models/model.js';
-import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
-import { readerOf } from '../../../src/programs/shared/observations/values.js';
-import { library } from '../../api/built.js';
-import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { isSupported } from '../native/scenarios.js';
-import { reportingFile, type Step } from './scripted.js';
+import { parseExact } from '../../../src/core/models/exact-json.ts';
+import type { Json } from '../../../src/core/models/model.ts';
+import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.ts';
+import { readerOf } from '../../../src/programs/shared/observations/values.ts';
+import { library } from '../../api/built.ts';
+import { splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { isSupported } from '../native/scenarios.ts';
+import { reportingFile, type Step } from './scripted.ts';
 
 const apply = (node: string, index: number, command = 'a'): Step => [node, 'apply', { index, command }];
 const leads: Step = ['n1', 'role', { role: 'leader', epoch: 1 }];

@@ -1,6 +1,6 @@
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { project, scenarioOf, simulate } from '../async/simulate.js';
-import { scenario } from '../native/scenarios.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { project, scenarioOf, simulate } from '../async/simulate.ts';
+import { scenario } from '../native/scenarios.ts';
 
 /** Without a time, the first step is at 1 s, the second at 2 s, and so on. */
 export type Step = readonly [node: string, observe: string, fields: object, atSeconds?: number];

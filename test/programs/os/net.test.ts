@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import { HttpLabeller } from '../../../src/programs/os/net/http-labels.js';
-import { LingeringConnections } from '../../../src/programs/os/net/lingering.js';
-import { addressOf, ipOf, resolveHost } from '../../../src/programs/os/net/names.js';
-import { orphansMessage, type Segment } from '../../../src/programs/os/net/segment.js';
-import { NetStack } from '../../../src/programs/os/net/stack.js';
-import type { Connection } from '../../../src/programs/os/net/tcp.js';
-import { RECEIVE_BUFFER_BYTES } from '../../../src/programs/os/net/tcp-settings.js';
-import { sized } from '../../size.js';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import { HttpLabeller } from '../../../src/programs/os/net/http-labels.ts';
+import { LingeringConnections } from '../../../src/programs/os/net/lingering.ts';
+import { addressOf, ipOf, resolveHost } from '../../../src/programs/os/net/names.ts';
+import { orphansMessage, type Segment } from '../../../src/programs/os/net/segment.ts';
+import { NetStack } from '../../../src/programs/os/net/stack.ts';
+import type { Connection } from '../../../src/programs/os/net/tcp.ts';
+import { RECEIVE_BUFFER_BYTES } from '../../../src/programs/os/net/tcp-settings.ts';
+import { sized } from '../../size.ts';
 
 /** Two stacks with an open connection, on a link that loses, duplicates and reorders segments. */
 function connected(seed = 1, faultRate = 0, delayUs = 0) {

@@ -2,10 +2,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { isInPath } from '../../../src/io/search-path.js';
-import { buildGoPackage, digestOf } from '../../../src/programs/wasm/node/go-build.js';
-import { directoryWith, temporaryDirectory } from '../../cli/binary.js';
-import { damages } from '../../laws/caches/entries.js';
+import { isInPath } from '../../../src/io/search-path.ts';
+import { buildGoPackage, digestOf } from '../../../src/programs/wasm/node/go-build.ts';
+import { directoryWith, temporaryDirectory } from '../../cli/binary.ts';
+import { damages } from '../../laws/caches/entries.ts';
 
 describe.runIf(isInPath('go', process.env))('the cache of Go builds', () => {
   const emptyProgram = () => directoryWith({ 'go.mod': 'module a\n', 'a.go': 'package main\nfunc main() {}\n' });

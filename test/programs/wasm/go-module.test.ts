@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeNumber, Reader } from '../../../src/programs/wasm/binary.js';
-import { compileGo, UnsupportedModule } from '../../../src/programs/wasm/go-module.js';
+import { encodeNumber, Reader } from '../../../src/programs/wasm/binary.ts';
+import { compileGo, UnsupportedModule } from '../../../src/programs/wasm/go-module.ts';
 
 const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 const text = (value: string) => [value.length, ...Buffer.from(value)];

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { library } from '../../api/built.js';
-import { root, splitbrain } from '../../cli/binary.js';
-import { sampled, sized } from '../../size.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { library } from '../../api/built.ts';
+import { root, splitbrain } from '../../cli/binary.ts';
+import { sampled, sized } from '../../size.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -3,12 +3,12 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { isInPath } from '../../../src/io/search-path.js';
-import { readArtifact } from '../../../src/operations/store/formats/read-artifact.js';
-import { library, written } from '../../api/built.js';
-import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { isInPath } from '../../../src/io/search-path.ts';
+import { readArtifact } from '../../../src/operations/store/formats/read-artifact.ts';
+import { library, written } from '../../api/built.ts';
+import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
 
 const probe = join(root, 'test/programs/wasm/probe');
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { library } from '../../api/built.js';
-import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
-import { root } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import { library } from '../../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.ts';
+import { root } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
 
 const firstSeeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 

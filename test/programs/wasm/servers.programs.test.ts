@@ -3,11 +3,11 @@ import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { library, written } from '../../api/built.js';
-import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
-import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { library, written } from '../../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.ts';
+import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
 
 const server = join(root, 'test/programs/wasm/server');
 const driver = join(server, 'driver.ts');

@@ -1,11 +1,11 @@
 // Searches the bundled scenarios for a seed that exposes a planted bug.
 
-import type { BugDefinition } from '../../../src/core/protocol/definition.js';
-import type { RunViolation } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { DEMONSTRATION_SEEDS as SEEDS } from '../../../src/operations/load/demonstration.js';
-import { bundledNamesOf, galleryOf } from './subjects.js';
+import type { BugDefinition } from '../../../src/core/protocol/definition.ts';
+import type { RunViolation } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { DEMONSTRATION_SEEDS as SEEDS } from '../../../src/operations/load/demonstration.ts';
+import { bundledNamesOf, galleryOf } from './subjects.ts';
 
 export const NOT_CAUGHT = `Set the bug's 'shownBy' to a bundled scenario in which it violates 'caughtBy' first, within seeds 1..${SEEDS}, or correct 'caughtBy'`;
 

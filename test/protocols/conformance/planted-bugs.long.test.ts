@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { sized } from '../../size.js';
-import { catchIn, firstCatch, NOT_CAUGHT, type Start } from './first-catch.js';
-import { load } from './subjects.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { sized } from '../../size.ts';
+import { catchIn, firstCatch, NOT_CAUGHT, type Start } from './first-catch.ts';
+import { load } from './subjects.ts';
 
 /** Where the longest searches end. The small size looks there first, and searches everywhere only if it finds nothing. */
 const knownCatches: Readonly<Record<string, Start>> = {

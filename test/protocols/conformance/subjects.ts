@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 /**
  * Builds a scenario with the protocol's default number of nodes or fewer. Clients are added only if the protocol serves

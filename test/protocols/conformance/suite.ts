@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { SteppedRun } from '../../../src/core/runner/stepped-run.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { sampled, sized } from '../../size.js';
-import { galleryOf, scenarioFor } from './subjects.js';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { SteppedRun } from '../../../src/core/runner/stepped-run.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { sampled, sized } from '../../size.ts';
+import { galleryOf, scenarioFor } from './subjects.ts';
 
 /** The protocols whose conformance `npm test` checks. The integration tests check all others. */
 export const CORE = ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];

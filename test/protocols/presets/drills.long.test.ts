@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import { asStoredBy } from '../../operations/store/migrations/as-stored.js';
-import { swept } from '../../report/swept.js';
-import { sized } from '../../size.js';
-import { median, reaches, runsOf, violationsOf } from './run.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import { asStoredBy } from '../../operations/store/migrations/as-stored.ts';
+import { swept } from '../../report/swept.ts';
+import { sized } from '../../size.ts';
+import { median, reaches, runsOf, violationsOf } from './run.ts';
 
 const CONSUL = 'consul, raft_prevote_disabled: true';
 const SECOND = 1_000_000;

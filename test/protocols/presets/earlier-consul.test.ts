@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swept } from '../../report/swept.js';
+import { swept } from '../../report/swept.ts';
 
 const ELECTION_TIMEOUT_MS = 1000;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { asStoredBy } from '../../operations/store/migrations/as-stored.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { asStoredBy } from '../../operations/store/migrations/as-stored.ts';
 
 const STALL = '{ at: 30s, disk: LEADER, stall: true, for: 60s }';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../../cli/binary.js';
+import { directoryWith, splitbrain } from '../../cli/binary.ts';
 
 it.each([
   ['disk: follower, stall: true', true],

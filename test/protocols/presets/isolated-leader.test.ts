@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { run } from '../../../src/operations/run.js';
-import { hardCase } from '../../core/runner/scenario-of.js';
+import { run } from '../../../src/operations/run.ts';
+import { hardCase } from '../../core/runner/scenario-of.ts';
 
 // etcd checks its quorum once per election timeout, and the first check may still count earlier responses.
 it.each([1, 2, 3, 4, 5])('an isolated etcd leader steps down within two election timeouts, in seed %i', (seed) => {

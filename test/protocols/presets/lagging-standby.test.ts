@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swept } from '../../report/swept.js';
+import { swept } from '../../report/swept.ts';
 
 const LAG = '{ at: 40s, block: { from: n1, to: n2 }, for: 25s },';
 

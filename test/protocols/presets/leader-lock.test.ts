@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { asStoredBy } from '../../operations/store/migrations/as-stored.js';
-import { swept } from '../../report/swept.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { asStoredBy } from '../../operations/store/migrations/as-stored.ts';
+import { swept } from '../../report/swept.ts';
 
 function textOf(settings: string, faults: string): string {
   return `protocol: { preset: patroni, ${settings} }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { load, median, runsOf, scenarioOf } from './run.js';
+import { load, median, runsOf, scenarioOf } from './run.ts';
 
 describe('a preset', () => {
   it("takes the product's units, and options of its protocol as overrides", () => {

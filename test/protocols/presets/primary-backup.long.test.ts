@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { median, reaches, runsOf, violationsOf } from './run.js';
+import { median, reaches, runsOf, violationsOf } from './run.ts';
 
 const runs = (options: string, faults: string, members = 1, seeds = 3) =>
   runsOf(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { median, reaches, runsOf, violationsOf } from './run.js';
+import { median, reaches, runsOf, violationsOf } from './run.ts';
 
 const protocols = [
   ['raft', 'leader', 'electionTimeout: 1000..1100ms', 'leader-stepped-down'],

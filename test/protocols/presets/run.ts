@@ -1,8 +1,8 @@
-import type { RunResult } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { type Loaded, loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import type { RunResult } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { type Loaded, loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 export function load(text: string): Loaded {
   return loadScenarios({ file: 'test.yaml', text: `scenario: test\n${text}`, registry: defaultRegistry() });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { optionsFor } from '../../../src/core/scenario/server-plans.js';
-import { asStoredBy } from '../../operations/store/migrations/as-stored.js';
-import { swept } from '../../report/swept.js';
-import { load, median, reaches, runsOf, scenarioOf, violationsOf } from './run.js';
+import { optionsFor } from '../../../src/core/scenario/server-plans.ts';
+import { asStoredBy } from '../../operations/store/migrations/as-stored.ts';
+import { swept } from '../../report/swept.ts';
+import { load, median, reaches, runsOf, scenarioOf, violationsOf } from './run.ts';
 
 const SECOND = 1_000_000;
 const PATRONI = 'patroni, ttl: 20, loop_wait: 5, retry_timeout: 5';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { load } from './run.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { load } from './run.ts';
 
 /** Returns the diagnostics that contain some words, under --deny-warnings. */
 function notesOf(protocol: string, rest: string, words = 'have not been compared') {

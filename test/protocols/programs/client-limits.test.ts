@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { ChatterWatch } from '../../../src/operations/workers/jobs/programs/chatter-watch.js';
-import { runOne } from '../../../src/operations/workers/jobs/seeds/run-one.js';
-import { type Input, loadWith } from './in-process.js';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { ChatterWatch } from '../../../src/operations/workers/jobs/programs/chatter-watch.ts';
+import { runOne } from '../../../src/operations/workers/jobs/seeds/run-one.ts';
+import { type Input, loadWith } from './in-process.ts';
 
 type Body = NonNullable<Input['body']>;
 

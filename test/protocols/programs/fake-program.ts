@@ -1,9 +1,9 @@
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios, type Override } from '../../../src/core/scenario/load.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import type { Child, Launch } from '../../../src/programs/external/child.js';
-import { programs } from '../../../src/programs/external/index.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios, type Override } from '../../../src/core/scenario/load.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import type { Child, Launch } from '../../../src/programs/external/child.ts';
+import { programs } from '../../../src/programs/external/index.ts';
 
 /** What a fake program can do. */
 export interface Io {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadWith, type Program } from './in-process.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadWith, type Program } from './in-process.ts';
 
 const silent: Program = () => () => [];
 const surviving = (survives: unknown) => ({ run: ['./v1'], speaks: 'maelstrom', survives });

@@ -1,8 +1,8 @@
-import { loadScenarios } from '../../../src/core/scenario/load.js';
-import type { Child, Launch } from '../../../src/programs/external/child.js';
-import { programs } from '../../../src/programs/external/index.js';
-import { withPlugins } from '../../../src/programs/plugins/index.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
+import { loadScenarios } from '../../../src/core/scenario/load.ts';
+import type { Child, Launch } from '../../../src/programs/external/child.ts';
+import { programs } from '../../../src/programs/external/index.ts';
+import { withPlugins } from '../../../src/programs/plugins/index.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
 
 /** A line of input, as a program in virtual time receives it. */
 export interface Input {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { Sweep } from '../../../src/core/runner/sweep/sweep.js';
-import { type Input, loadWith, type Program } from './in-process.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
+import { type Input, loadWith, type Program } from './in-process.ts';
 
 const run = (program: Program, scenario: object = {}) => runSeed(loadWith(program, scenario).scenarios[0]!, 1).result;
 const messagesOf = (program: Program, scenario?: object) =>

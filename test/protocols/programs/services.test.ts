@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../src/core/checkers/check-history.js';
-import { register } from '../../../src/core/models/register.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import type { Host } from '../../../src/core/sim/node.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { LinKv } from '../../../src/programs/external/services/lin-kv.js';
-import { LinTso } from '../../../src/programs/external/services/lin-tso.js';
-import { LwwKv } from '../../../src/programs/external/services/lww-kv.js';
-import { SeqKv } from '../../../src/programs/external/services/seq-kv.js';
-import type { Service } from '../../../src/programs/external/services/service.js';
-import type { Body, Passed } from '../../../src/programs/external/words.js';
-import { randomOf } from '../../core/checkers/linearizability/generate.js';
-import { FakeHost } from '../fake-host.js';
+import { checkHistory } from '../../../src/core/checkers/check-history.ts';
+import { register } from '../../../src/core/models/register.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import type { Host } from '../../../src/core/sim/node.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { LinKv } from '../../../src/programs/external/services/lin-kv.ts';
+import { LinTso } from '../../../src/programs/external/services/lin-tso.ts';
+import { LwwKv } from '../../../src/programs/external/services/lww-kv.ts';
+import { SeqKv } from '../../../src/programs/external/services/seq-kv.ts';
+import type { Service } from '../../../src/programs/external/services/service.ts';
+import type { Body, Passed } from '../../../src/programs/external/words.ts';
+import { randomOf } from '../../core/checkers/linearizability/generate.ts';
+import { FakeHost } from '../fake-host.ts';
 
 const NODES = [0, 1, 2] as NodeId[];
 

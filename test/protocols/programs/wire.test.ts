@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseExact, stringifyExact } from '../../../src/core/models/exact-json.js';
-import { topologyOf } from '../../../src/programs/external/topologies.js';
-import { type FakeProgram, runWith } from './fake-program.js';
+import { parseExact, stringifyExact } from '../../../src/core/models/exact-json.ts';
+import { topologyOf } from '../../../src/programs/external/topologies.ts';
+import { type FakeProgram, runWith } from './fake-program.ts';
 
 const setup = (workload: string, nodes = 1, run = '1s') =>
   `nodes: ${nodes}\nclients: { count: 2, workload: ${workload}, rate: 20/s }\nrun: { for: ${run}, settle: 1s }`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { workloads } from '../../../src/core/workloads/registry.js';
-import { startsNone } from '../../../src/programs/external/child.js';
-import { programs } from '../../../src/programs/external/index.js';
-import { Language } from '../../../src/programs/external/words.js';
+import { workloads } from '../../../src/core/workloads/registry.ts';
+import { startsNone } from '../../../src/programs/external/child.ts';
+import { programs } from '../../../src/programs/external/index.ts';
+import { Language } from '../../../src/programs/external/words.ts';
 
 const served = workloads.filter(({ name }) => programs(startsNone).workloads.includes(name));
 

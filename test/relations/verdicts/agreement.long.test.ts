@@ -1,5 +1,5 @@
-import { sampled } from '../../size.js';
-import { testAgreement } from './agreement.js';
-import { cellsOf } from './table.js';
+import { sampled } from '../../size.ts';
+import { testAgreement } from './agreement.ts';
+import { cellsOf } from './table.ts';
 
 testAgreement([...sampled(cellsOf('class'), 3, 2), ...sampled(cellsOf('async'), 11, 6)]);

@@ -1,7 +1,7 @@
 import { describe } from 'vitest';
-import { find, isSupported } from '../../programs/native/scenarios.js';
-import { sampled } from '../../size.js';
-import { testAgreement } from './agreement.js';
-import { cellsOf } from './table.js';
+import { find, isSupported } from '../../programs/native/scenarios.ts';
+import { sampled } from '../../size.ts';
+import { testAgreement } from './agreement.ts';
+import { cellsOf } from './table.ts';
 
 describe.runIf(isSupported && find('gcc'))('native programs', () => testAgreement(sampled(cellsOf('native'), 9, 5)));

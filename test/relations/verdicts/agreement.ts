@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Diagnostic } from '../../../src/core/runner/result.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
-import { library } from '../../api/built.js';
-import { sharedWorker, withoutShrinking } from '../../api/shared-worker.js';
-import { type Cell, filesOf } from './table.js';
+import type { Diagnostic } from '../../../src/core/runner/result.ts';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
+import { library } from '../../api/built.ts';
+import { sharedWorker, withoutShrinking } from '../../api/shared-worker.ts';
+import { type Cell, filesOf } from './table.ts';
 
 /** These checks need more scenarios, because only those with a permanent crash or with final reads exercise them. */
 const RARELY_EXERCISED = ['strong-completeness', 'reads-converge'];

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { type Cell, filesOf } from './table.js';
+import { library, written } from '../../api/built.ts';
+import { type Cell, filesOf } from './table.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -1,21 +1,21 @@
 // A stricter scenario never gets a milder verdict. The rows come from the registry of liveness properties.
 // `agreement.ts` shows that `hunt` and the gate reject what `run` rejects.
 import { describe, expect, it } from 'vitest';
-import { findLiveness } from '../../../src/core/checkers/liveness/registry.js';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { STOPS, severityOf, WAIVERS } from '../../../src/core/verdicts/table.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { sized } from '../../size.js';
-import { type Cell, cellsOf, documentsOf } from './table.js';
+import { findLiveness } from '../../../src/core/checkers/liveness/registry.ts';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { STOPS, severityOf, WAIVERS } from '../../../src/core/verdicts/table.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { sized } from '../../size.ts';
+import { type Cell, cellsOf, documentsOf } from './table.ts';
 
 const { protocolFor } = await import(new URL('beacon/member.mjs', import.meta.url).href);
 

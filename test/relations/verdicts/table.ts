@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { livenessProperties } from '../../../src/core/checkers/liveness/registry.js';
-import { reportedLiveness } from '../../../src/programs/shared/observations/properties.js';
-import { project } from '../../programs/async/simulate.js';
+import { livenessProperties } from '../../../src/core/checkers/liveness/registry.ts';
+import { reportedLiveness } from '../../../src/programs/shared/observations/properties.ts';
+import { project } from '../../programs/async/simulate.ts';
 
 export type NodeKind = 'class' | 'async' | 'native';
 

@@ -1,12 +1,12 @@
 // No valid scenario gives an internal error. Short runs and long timeouts leave the most questions to the extra time.
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { Draws } from '../../../src/core/sim/random/draws.js';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { sized } from '../../size.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { Draws } from '../../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { sized } from '../../size.ts';
 
 const SERVING = [
   { use: 'raft' },

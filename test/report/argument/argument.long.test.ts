@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Draws } from '../../../src/core/sim/random/draws.js';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import { withoutRepeats } from '../../../src/report/argument/repeats.js';
-import { gistOf } from '../../../src/report/counterexample/gist.js';
-import { reportOfSeed } from './reports.js';
+import { Draws } from '../../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import { withoutRepeats } from '../../../src/report/argument/repeats.ts';
+import { gistOf } from '../../../src/report/counterexample/gist.ts';
+import { reportOfSeed } from './reports.ts';
 
 const STALE_READ = `scenario: split-brain
 protocol: { use: raft, reads: lease, checkQuorum: false }

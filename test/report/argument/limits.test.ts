@@ -1,8 +1,8 @@
 // A trace for each constant of argument.ts. Step n occurs at n seconds, and the violation names the last step.
 import { expect, it } from 'vitest';
-import type { FaultEpisode, TraceRow } from '../../../src/core/runner/result.js';
-import { argumentOf } from '../../../src/report/argument/argument.js';
-import { type Case, caseOf } from '../../../src/report/argument/case.js';
+import type { FaultEpisode, TraceRow } from '../../../src/core/runner/result.ts';
+import { argumentOf } from '../../../src/report/argument/argument.ts';
+import { type Case, caseOf } from '../../../src/report/argument/case.ts';
 
 const SECOND = 1_000_000;
 const write = (index: number) => ({ kind: 'cell', name: 'x', value: index });

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { instant } from '../../../src/core/base/text/quantities.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { firstCatch, NOT_CAUGHT } from '../../protocols/conformance/first-catch.js';
-import { sampled, sized } from '../../size.js';
-import { reportOfSeed } from './reports.js';
+import { instant } from '../../../src/core/base/text/quantities.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { firstCatch, NOT_CAUGHT } from '../../protocols/conformance/first-catch.ts';
+import { sampled, sized } from '../../size.ts';
+import { reportOfSeed } from './reports.ts';
 
 const SCREEN_LINES = 45;
 const MAIN_PROTOCOLS = ['raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];

@@ -1,12 +1,12 @@
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { explainJob } from '../../../src/operations/workers/jobs/explain/explain-failure.js';
-import { type Explanation, failureOf } from '../../../src/operations/workers/jobs/explain/failure.js';
-import { subjectOf } from '../../../src/operations/workers/jobs/subject.js';
-import { defaultReport } from '../../../src/report/index.js';
-import { plainPainter } from '../../../src/report/painter.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { explainJob } from '../../../src/operations/workers/jobs/explain/explain-failure.ts';
+import { type Explanation, failureOf } from '../../../src/operations/workers/jobs/explain/failure.ts';
+import { subjectOf } from '../../../src/operations/workers/jobs/subject.ts';
+import { defaultReport } from '../../../src/report/index.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
 
 interface Choice {
   readonly bug?: string;

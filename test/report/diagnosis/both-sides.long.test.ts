@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { diagnose } from '../../../src/report/index.js';
-import { sampled } from '../../size.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { diagnose } from '../../../src/report/index.ts';
+import { sampled } from '../../size.ts';
 
 /** Returns the rows of a planted bug's failure trace as node and action. */
 function storyOf(path: string, bug: string, property: string, seed = 1, setting = ''): readonly string[] {

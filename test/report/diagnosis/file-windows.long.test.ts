@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { inspectWindows } from '../../../src/operations/workers/jobs/programs/windows.js';
-import { diagnose } from '../../../src/report/index.js';
-import { windowInWords } from '../../../src/report/processes/file-windows.js';
-import { fileWindowsIn } from '../../../src/report/processes/find-windows.js';
-import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { inspectWindows } from '../../../src/operations/workers/jobs/programs/windows.ts';
+import { diagnose } from '../../../src/report/index.ts';
+import { windowInWords } from '../../../src/report/processes/file-windows.ts';
+import { fileWindowsIn } from '../../../src/report/processes/find-windows.ts';
+import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.ts';
 
 /** Replaces a file in two steps, and refuses to start between them. */
 const STORE = `const fs = await import('node:fs');

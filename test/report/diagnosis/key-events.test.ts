@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { notationOf } from '../../../src/report/counterexample/notation.js';
-import { keyEventsBetween } from '../../../src/report/index.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { notationOf } from '../../../src/report/counterexample/notation.ts';
+import { keyEventsBetween } from '../../../src/report/index.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {
   return { timeUs, node, kind, ...fields };

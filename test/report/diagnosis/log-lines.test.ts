@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { unusualLogLines } from '../../../src/report/counterexample/log-lines.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { unusualLogLines } from '../../../src/report/counterexample/log-lines.ts';
 
 const FAULT = 'a fault';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { diagnose } from '../../../src/report/index.js';
+import { diagnose } from '../../../src/report/index.ts';
 
 it("a user's conflict shows what each side reported about its subject, however much followed", () => {
   const learns = (ms: number, node: string, order: number, outcome: string) => [

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { valueHistoryLines } from '../../../src/report/diagnosis/value-history.js';
-import { diagnose } from '../../../src/report/index.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { simulateBody } from '../../programs/async/simulate.js';
+import { valueHistoryLines } from '../../../src/report/diagnosis/value-history.ts';
+import { diagnose } from '../../../src/report/index.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { simulateBody } from '../../programs/async/simulate.ts';
 
 describe('the history of a value that every server has received', () => {
   /** n1 copies each write to its peers, which acknowledge it. Reads return nothing. */

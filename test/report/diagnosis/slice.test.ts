@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.js';
-import { spaceTime } from '../../../src/report/diagnosis/space-time.js';
-import { diagnose, plainPainter } from '../../../src/report/index.js';
-import { widthOf } from '../../../src/report/terminal/text.js';
-import { twoLeaders, twoLeadersTrace } from '../fixtures.js';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
+import { spaceTime } from '../../../src/report/diagnosis/space-time.ts';
+import { diagnose, plainPainter } from '../../../src/report/index.ts';
+import { widthOf } from '../../../src/report/terminal/text.ts';
+import { twoLeaders, twoLeadersTrace } from '../fixtures.ts';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {
   return { timeUs, node, kind, ...fields };

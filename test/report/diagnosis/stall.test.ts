@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../../src/core/protocol/definition.js';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { documentOf, loadScenarios } from '../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../src/core/sim/message.js';
-import { Node } from '../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { findDependence } from '../../../src/operations/workers/jobs/shrink/decisive.js';
-import { contentOf } from '../../../src/report/counterexample/message-fields.js';
-import { stallStartOf } from '../../../src/report/diagnosis/stall-start.js';
-import { violationBlocks } from '../../../src/report/failure.js';
-import { diagnose, formatTimeline } from '../../../src/report/index.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { stack } from '../../../src/report/terminal/text.js';
-import { hardCase } from '../../core/runner/scenario-of.js';
+import { defineProtocol } from '../../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { documentOf, loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../src/core/sim/message.ts';
+import { Node } from '../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { findDependence } from '../../../src/operations/workers/jobs/shrink/decisive.ts';
+import { contentOf } from '../../../src/report/counterexample/message-fields.ts';
+import { stallStartOf } from '../../../src/report/diagnosis/stall-start.ts';
+import { violationBlocks } from '../../../src/report/failure.ts';
+import { diagnose, formatTimeline } from '../../../src/report/index.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { stack } from '../../../src/report/terminal/text.ts';
+import { hardCase } from '../../core/runner/scenario-of.ts';
 
 /** Returns the explanation of the first violation in seed 1. */
 function explain(text: string, protocol?: ProtocolDefinition): string {

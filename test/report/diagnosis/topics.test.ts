@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Topics } from '../../../src/report/diagnosis/topics.js';
+import { Topics } from '../../../src/report/diagnosis/topics.ts';
 
 const message = 'n1 lost entry 7';
 const coveredBy = (topics: Topics) =>

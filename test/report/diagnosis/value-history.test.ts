@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
-import { faultyValueOf } from '../../../src/report/diagnosis/faulty-value.js';
-import { holds, holdsInMessage, occurrencesIn } from '../../../src/report/diagnosis/holds.js';
-import { stepsOf } from '../../../src/report/diagnosis/step.js';
-import { diagnose } from '../../../src/report/index.js';
-import { FileCopies } from '../../../src/report/processes/file-copies.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { describeTrace } from '../../../src/report/counterexample/counterexample.ts';
+import { faultyValueOf } from '../../../src/report/diagnosis/faulty-value.ts';
+import { holds, holdsInMessage, occurrencesIn } from '../../../src/report/diagnosis/holds.ts';
+import { stepsOf } from '../../../src/report/diagnosis/step.ts';
+import { diagnose } from '../../../src/report/index.ts';
+import { FileCopies } from '../../../src/report/processes/file-copies.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
 
 /** Returns the history of the first seed that is not linearizable. */
 function historyOf(text: string) {

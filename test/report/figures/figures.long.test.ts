@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { SteppedRun } from '../../../src/core/runner/stepped-run.js';
-import { figuresOf } from '../../../src/report/figures/figures.js';
-import { logStateOf } from '../../../src/report/figures/log-state.js';
-import { logsAsText } from '../../../src/report/figures/log-text.js';
-import { keyMoments } from '../../../src/report/narration/summary.js';
-import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { example, recorded, scenarioOf } from './runs.js';
+import { SteppedRun } from '../../../src/core/runner/stepped-run.ts';
+import { figuresOf } from '../../../src/report/figures/figures.ts';
+import { logStateOf } from '../../../src/report/figures/log-state.ts';
+import { logsAsText } from '../../../src/report/figures/log-text.ts';
+import { keyMoments } from '../../../src/report/narration/summary.ts';
+import { splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { example, recorded, scenarioOf } from './runs.ts';
 
 const wordsIn = (svg: string) => [...svg.matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text).join(' ');
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { figuresOf } from '../../../src/report/figures/figures.js';
-import { blankPage, missing } from '../../web/browser.js';
-import { example, recorded } from './runs.js';
+import { figuresOf } from '../../../src/report/figures/figures.ts';
+import { blankPage, missing } from '../../web/browser.ts';
+import { example, recorded } from './runs.ts';
 
 /** Lists the texts that the browser draws too small, outside the slide, or under a later text or shape. */
 const ILLEGIBLE = `(() => {

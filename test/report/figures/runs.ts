@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 
 export const example = (name: string) => readFileSync(`scenarios/examples/${name}.yaml`, 'utf8');
 

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
 
 /**
  * A second reading of a trace, which shares no code with the narrator. It keeps no running state: each question is

@@ -1,5 +1,5 @@
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { type Facts, isDuration } from './facts.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { type Facts, isDuration } from './facts.ts';
 
 /** Reports round their figures to three digits. */
 const ROUNDING_US = 11_000;

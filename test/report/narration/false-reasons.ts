@@ -1,6 +1,6 @@
-import { transactionName } from '../../../src/core/base/text/transaction-name.js';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { ballotOf, type Facts, isDuration } from './facts.js';
+import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { ballotOf, type Facts, isDuration } from './facts.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the claims read the messages and states of five protocols
 type Fields = Readonly<Record<string, any>>;

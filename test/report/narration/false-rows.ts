@@ -1,8 +1,8 @@
-import { transactionName } from '../../../src/core/base/text/transaction-name.js';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.js';
-import type { TimelineRow } from '../../../src/report/counterexample/timeline.js';
-import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.js';
-import { namesEpoch, namesVoters } from './false-captions.js';
+import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
+import type { TimelineRow } from '../../../src/report/counterexample/timeline.ts';
+import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.ts';
+import { namesEpoch, namesVoters } from './false-captions.ts';
 
 /** The cells on a node's disk at each restart, read from the simulator instead of from the trace. */
 export type CellsAtRestart = ReadonlyMap<TraceRow, Readonly<Record<string, unknown>>>;

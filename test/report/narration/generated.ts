@@ -1,4 +1,4 @@
-import { randomStream } from '../../../src/core/sim/random/random.js';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
 
 const SYSTEMS = [
   { protocol: 'raft', nodes: 3, leader: 'leader' },

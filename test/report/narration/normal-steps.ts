@@ -1,7 +1,7 @@
-import { transactionName } from '../../../src/core/base/text/transaction-name.js';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { ballotOf, isDuration } from './facts.js';
-import type { Claim, Place } from './false-captions.js';
+import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { ballotOf, isDuration } from './facts.ts';
+import type { Claim, Place } from './false-captions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { faults } from '../../../src/core/faults/registry.js';
-import type { RunViolation } from '../../../src/core/runner/result.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.js';
-import { notationOf } from '../../../src/report/counterexample/notation.js';
-import { diagnose } from '../../../src/report/diagnosis/index.js';
-import { violationBlocks } from '../../../src/report/failure.js';
-import { defaultReport, plainPainter } from '../../../src/report/index.js';
-import { scenarioOf, seedOf } from '../../../src/tools/lessons/witness.js';
-import { sized } from '../../size.js';
-import { Facts } from './facts.js';
-import { CLAIMS, checkReport } from './false-figures.js';
-import { generatedScenario } from './generated.js';
+import { faults } from '../../../src/core/faults/registry.ts';
+import type { RunViolation } from '../../../src/core/runner/result.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
+import { notationOf } from '../../../src/report/counterexample/notation.ts';
+import { diagnose } from '../../../src/report/diagnosis/index.ts';
+import { violationBlocks } from '../../../src/report/failure.ts';
+import { defaultReport, plainPainter } from '../../../src/report/index.ts';
+import { scenarioOf, seedOf } from '../../../src/tools/lessons/witness.ts';
+import { sized } from '../../size.ts';
+import { Facts } from './facts.ts';
+import { CLAIMS, checkReport } from './false-figures.ts';
+import { generatedScenario } from './generated.ts';
 
 function ran(text: string) {
   const scenario = scenarioOf(text);

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.js';
-import { traceFormat } from '../../../src/operations/store/formats/trace-formats.js';
-import { mermaid } from '../../../src/report/traces/mermaid.js';
-import { shiviz } from '../../../src/report/traces/shiviz.js';
-import { svg } from '../../../src/report/traces/svg.js';
-import type { TraceFormat, TracePart } from '../../../src/report/traces/trace-format.js';
+import type { TraceRow } from '../../../src/core/runner/result.ts';
+import { traceFormat } from '../../../src/operations/store/formats/trace-formats.ts';
+import { mermaid } from '../../../src/report/traces/mermaid.ts';
+import { shiviz } from '../../../src/report/traces/shiviz.ts';
+import { svg } from '../../../src/report/traces/svg.ts';
+import type { TraceFormat, TracePart } from '../../../src/report/traces/trace-format.ts';
 
 const setting = {
   name: 'drawn',

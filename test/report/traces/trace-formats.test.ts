@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../src/core/scenario/index.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { perfetto } from '../../../src/report/traces/perfetto.js';
-import { shiviz } from '../../../src/report/traces/shiviz.js';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../src/core/scenario/index.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { perfetto } from '../../../src/report/traces/perfetto.ts';
+import { shiviz } from '../../../src/report/traces/shiviz.ts';
 
 const text = `scenario: traced
 protocol: raft

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ParsedEvent } from '../../../src/core/histories/parsed-event.js';
-import { HistoryReader } from '../../../src/tools/check/readers/reader.js';
+import type { ParsedEvent } from '../../../src/core/histories/parsed-event.ts';
+import { HistoryReader } from '../../../src/tools/check/readers/reader.ts';
 
 function read(text: string, chunk = text.length) {
   const events: ParsedEvent[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EdnProblem, EdnReader } from '../../../src/tools/check/readers/records/edn.js';
+import { EdnProblem, EdnReader } from '../../../src/tools/check/readers/records/edn.ts';
 
 const read = (value: string) => new EdnReader(`{:value ${value}}`).readMap().value;
 

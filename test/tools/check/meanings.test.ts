@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../src/tools/check/node/index.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { checkHistory } from '../../../src/tools/check/node/index.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 
 async function verdictOf(...lines: readonly string[]): Promise<string> {
   const file = join(temporaryDirectory(), 'history.csv');

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
+import { library, written } from '../../api/built.ts';
 
 const history = [
   { process: 0, type: 'invoke', f: 'read', value: null },

@@ -1,9 +1,9 @@
-import { OperationEvents } from '../../../src/core/histories/operation-events.js';
-import type { Model } from '../../../src/core/models/model.js';
-import { modelNamed } from '../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { ColumnHistory } from '../../../src/tools/check/readers/column-history.js';
-import { HistoryReader } from '../../../src/tools/check/readers/reader.js';
+import { OperationEvents } from '../../../src/core/histories/operation-events.ts';
+import type { Model } from '../../../src/core/models/model.ts';
+import { modelNamed } from '../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { ColumnHistory } from '../../../src/tools/check/readers/column-history.ts';
+import { HistoryReader } from '../../../src/tools/check/readers/reader.ts';
 
 export interface Reading {
   readonly model?: Model;

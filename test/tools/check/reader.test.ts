@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HistoryProblem } from '../../../src/core/histories/problem.js';
-import { modelNamed } from '../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../src/core/workloads/history.js';
-import { ColumnHistory } from '../../../src/tools/check/readers/column-history.js';
-import { eventsOf, readHistory } from './read.js';
+import { HistoryProblem } from '../../../src/core/histories/problem.ts';
+import { modelNamed } from '../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
+import { ColumnHistory } from '../../../src/tools/check/readers/column-history.ts';
+import { eventsOf, readHistory } from './read.ts';
 
 describe('JSON', () => {
   it('is read as --history writes it', async () => {

@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import { plainPainter } from '../../../src/report/painter.js';
-import { textFor } from '../../../src/report/reporters/default-text.js';
-import type { ReportContext } from '../../../src/report/reporters/reporter.js';
-import { compare } from '../../../src/tools/compare/node/index.js';
-import { comparisonReport } from '../../../src/tools/compare/report/report.js';
-import { chanceOfOnlyNew } from '../../../src/tools/compare/slow-seeds.js';
-import { passing, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { textFor } from '../../../src/report/reporters/default-text.ts';
+import type { ReportContext } from '../../../src/report/reporters/reporter.ts';
+import { compare } from '../../../src/tools/compare/node/index.ts';
+import { comparisonReport } from '../../../src/tools/compare/report/report.ts';
+import { chanceOfOnlyNew } from '../../../src/tools/compare/slow-seeds.ts';
+import { passing, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
 
 type Values = (seed: number) => number | null;
 

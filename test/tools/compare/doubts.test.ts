@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { pooledDifference } from '../../../src/core/metrics/statistics/difference.js';
-import type { ReportedScenario } from '../../../src/report/results/reported-scenario.js';
-import { compareScenarios, scenariosInDoubt } from '../../../src/tools/compare/compare.js';
-import { furtherSeedsOf } from '../../../src/tools/compare/doubts.js';
-import { range, reported, waits } from './reports.js';
+import { pooledDifference } from '../../../src/core/metrics/statistics/difference.ts';
+import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
+import { compareScenarios, scenariosInDoubt } from '../../../src/tools/compare/compare.ts';
+import { furtherSeedsOf } from '../../../src/tools/compare/doubts.ts';
+import { range, reported, waits } from './reports.ts';
 
 const tolerance = () => 0.1;
 const compared = (before: ReportedScenario, after: ReportedScenario) => compareScenarios([before], [after], tolerance);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { ReportedScenario } from '../../../src/report/results/reported-scenario.js';
-import { compareScenarios } from '../../../src/tools/compare/compare.js';
-import { withAccept } from '../../../src/tools/compare/node/index.js';
-import { range, reported, waits } from './reports.js';
+import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
+import { compareScenarios } from '../../../src/tools/compare/compare.ts';
+import { withAccept } from '../../../src/tools/compare/node/index.ts';
+import { range, reported, waits } from './reports.ts';
 
 /** Twenty seeds, of which only the first have a sample. */
 const rare = (values: readonly (number | null)[], fields: Partial<ReportedScenario> = {}) =>

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { dictatedFraction } from '../../../src/report/baseline/dictated-time.js';
-import { compareMetric, isTestable } from '../../../src/tools/compare/compare-metric.js';
-import type { Series } from '../../../src/tools/compare/series.js';
-import { chanceOfOnlyNew, slowSeeds } from '../../../src/tools/compare/slow-seeds.js';
-import { parseTolerance } from '../../../src/tools/compare/tolerance.js';
-import { range, reported } from './reports.js';
+import { dictatedFraction } from '../../../src/report/baseline/dictated-time.ts';
+import { compareMetric, isTestable } from '../../../src/tools/compare/compare-metric.ts';
+import type { Series } from '../../../src/tools/compare/series.ts';
+import { chanceOfOnlyNew, slowSeeds } from '../../../src/tools/compare/slow-seeds.ts';
+import { parseTolerance } from '../../../src/tools/compare/tolerance.ts';
+import { range, reported } from './reports.ts';
 
 const bySeed = (values: number[], first = 1) => new Map(values.map((value, index) => [first + index, value]));
 

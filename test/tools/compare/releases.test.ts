@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { scenariosIn } from '../../../src/operations/store/formats/read-report.js';
-import { reportDocument } from '../../../src/report/reporters/json-report.js';
-import type { ScenarioComparison } from '../../../src/report/results/comparison.js';
-import type { ReportedScenario } from '../../../src/report/results/reported-scenario.js';
-import { compareScenarios } from '../../../src/tools/compare/compare.js';
-import { swept } from '../../relations/systems.js';
+import { scenariosIn } from '../../../src/operations/store/formats/read-report.ts';
+import { reportDocument } from '../../../src/report/reporters/json-report.ts';
+import type { ScenarioComparison } from '../../../src/report/results/comparison.ts';
+import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
+import { compareScenarios } from '../../../src/tools/compare/compare.ts';
+import { swept } from '../../relations/systems.ts';
 
 const CRASH = { crash: 'leader' };
 const LOSS = { link: { from: 'leader', to: 'all' }, loss: '95%' };

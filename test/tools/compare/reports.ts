@@ -1,4 +1,4 @@
-import type { ReportedRun, ReportedScenario } from '../../../src/report/results/reported-scenario.js';
+import type { ReportedRun, ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
 
 export const range = (length: number, first = 1) => Array.from({ length }, (_, index) => first + index);
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { ExpectationResult } from '../../../src/core/runner/result.js';
-import type { ReportedScenario } from '../../../src/report/results/reported-scenario.js';
-import { compareScenarios } from '../../../src/tools/compare/compare.js';
-import { comparisonReport } from '../../../src/tools/compare/report/report.js';
-import { legendOf } from '../../../src/tools/compare/report/words.js';
-import { chanceOfOnlyNew } from '../../../src/tools/compare/slow-seeds.js';
-import { range, reported, waits } from './reports.js';
+import type { ExpectationResult } from '../../../src/core/runner/result.ts';
+import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
+import { compareScenarios } from '../../../src/tools/compare/compare.ts';
+import { comparisonReport } from '../../../src/tools/compare/report/report.ts';
+import { legendOf } from '../../../src/tools/compare/report/words.ts';
+import { chanceOfOnlyNew } from '../../../src/tools/compare/slow-seeds.ts';
+import { range, reported, waits } from './reports.ts';
 
 type Side = ReportedScenario | null;
 

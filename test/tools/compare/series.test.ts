@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ReportedScenario } from '../../../src/report/results/reported-scenario.js';
-import { seriesOf } from '../../../src/tools/compare/series.js';
-import { range, reported, waits } from './reports.js';
+import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
+import { seriesOf } from '../../../src/tools/compare/series.ts';
+import { range, reported, waits } from './reports.ts';
 
 /** The first seeds have one sample, and the others have the samples `rest`. */
 const inFirst = (seeds: number, value = 1, rest: null[] = []) => waits((seed) => (seed <= seeds ? [value] : rest));

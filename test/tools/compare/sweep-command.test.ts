@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sweepCommand } from '../../../src/cli/commands/compare/baseline.js';
+import { sweepCommand } from '../../../src/cli/commands/compare/baseline.ts';
 
 const set = ['protocol.heartbeat=1s'];
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId } from '../../../src/api/index.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
-import { drawIndex, randomStream } from '../../../src/core/sim/random/random.js';
-import { sized } from '../../size.js';
-import { byDeviations, bySteps, explore, smallScenario, someSeedFails } from './explore.js';
-import { type Design, generated, holders } from './generated.js';
+import { defineProtocol, Node, type NodeId } from '../../../src/api/index.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
+import { drawIndex, randomStream } from '../../../src/core/sim/random/random.ts';
+import { sized } from '../../size.ts';
+import { byDeviations, bySteps, explore, smallScenario, someSeedFails } from './explore.ts';
+import { type Design, generated, holders } from './generated.ts';
 
 const random = randomStream('1', 'agreement');
 const pick = <T>(items: readonly T[]) => items[drawIndex(random, items.length)]!;

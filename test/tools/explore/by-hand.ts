@@ -1,4 +1,4 @@
-import type { Position } from '../../../src/tools/explore/interactive/position.js';
+import type { Position } from '../../../src/tools/explore/interactive/position.ts';
 
 /** Every command that a position offers. */
 export function commandsAt({ messages, events, nodes, faults, requests }: Position): readonly string[] {

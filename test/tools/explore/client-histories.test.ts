@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { orderedSequentialConsistency } from '../../../src/core/checkers/ordered-sequential-consistency.js';
-import { ClientHistories } from '../../../src/tools/explore/state/client-histories.js';
-import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
+import { orderedSequentialConsistency } from '../../../src/core/checkers/ordered-sequential-consistency.ts';
+import { ClientHistories } from '../../../src/tools/explore/state/client-histories.ts';
+import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
 
 it.each([
   [1, null],

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId } from '../../../src/api/index.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import type { Effect, Json, Model, Operation } from '../../../src/core/models/model.js';
-import type { Schedule } from '../../../src/core/runner/steps/schedule.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { plainPainter } from '../../../src/report/index.js';
-import { Exploration } from '../../../src/tools/explore/exploration.js';
-import { scheduledScenario } from '../../../src/tools/explore/explored-scenario.js';
-import { scheduleUpTo } from '../../../src/tools/explore/interactive/branch.js';
-import { HandsOnSession } from '../../../src/tools/explore/interactive/hands-on.js';
-import { playSchedule } from '../../../src/tools/explore/replay/play.js';
-import { exploredReport } from '../../../src/tools/explore/report.js';
-import { scenarioOf, scenariosOf } from '../../core/runner/scenario-of.js';
-import { sized } from '../../size.js';
-import { byDeviations, bySteps, explore, exploreWithWalks } from './explore.js';
+import { defineProtocol, Node, type NodeId } from '../../../src/api/index.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import type { Effect, Json, Model, Operation } from '../../../src/core/models/model.ts';
+import type { Schedule } from '../../../src/core/runner/steps/schedule.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { plainPainter } from '../../../src/report/index.ts';
+import { Exploration } from '../../../src/tools/explore/exploration.ts';
+import { scheduledScenario } from '../../../src/tools/explore/explored-scenario.ts';
+import { scheduleUpTo } from '../../../src/tools/explore/interactive/branch.ts';
+import { HandsOnSession } from '../../../src/tools/explore/interactive/hands-on.ts';
+import { playSchedule } from '../../../src/tools/explore/replay/play.ts';
+import { exploredReport } from '../../../src/tools/explore/report.ts';
+import { scenarioOf, scenariosOf } from '../../core/runner/scenario-of.ts';
+import { sized } from '../../size.ts';
+import { byDeviations, bySteps, explore, exploreWithWalks } from './explore.ts';
 
 /** This server is correct if no request is retried. */
 class Server extends Node<Reply, { model: Model }> {

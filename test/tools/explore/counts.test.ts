@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../../src/api/index.js';
-import { linearizable } from '../../../src/core/checkers/linearizable.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import type { ExplorePlan } from '../../../src/core/scenario/scenario.js';
-import { registerWorkload } from '../../../src/core/workloads/register.js';
-import { Observers } from '../../../src/tools/explore/properties/property-listeners.js';
-import { Budgets } from '../../../src/tools/explore/search/budgets.js';
-import { StepSearch } from '../../../src/tools/explore/search/step-search.js';
-import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.js';
-import { scenarioOf } from '../../core/runner/scenario-of.js';
-import { sized } from '../../size.js';
-import { abd } from './models/abd.js';
-import { oneCopy } from './models/one-copy.js';
-import { smallPaxos } from './models/small-paxos.js';
-import { twoPhase } from './models/two-phase.js';
+import type { ProtocolDefinition } from '../../../src/api/index.ts';
+import { linearizable } from '../../../src/core/checkers/linearizable.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import type { ExplorePlan } from '../../../src/core/scenario/scenario.ts';
+import { registerWorkload } from '../../../src/core/workloads/register.ts';
+import { Observers } from '../../../src/tools/explore/properties/property-listeners.ts';
+import { Budgets } from '../../../src/tools/explore/search/budgets.ts';
+import { StepSearch } from '../../../src/tools/explore/search/step-search.ts';
+import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.ts';
+import { scenarioOf } from '../../core/runner/scenario-of.ts';
+import { sized } from '../../size.ts';
+import { abd } from './models/abd.ts';
+import { oneCopy } from './models/one-copy.ts';
+import { smallPaxos } from './models/small-paxos.ts';
+import { twoPhase } from './models/two-phase.ts';
 
 const FULL = sized(false, true);
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { Exploration } from '../../../src/tools/explore/exploration.js';
-import type { Question } from '../../../src/tools/explore/search/search-goal.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import { sampled, sized } from '../../size.js';
-import { byDeviations, bySteps } from './explore.js';
-import { fragile } from './fragile.js';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { Exploration } from '../../../src/tools/explore/exploration.ts';
+import type { Question } from '../../../src/tools/explore/search/search-goal.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import { sampled, sized } from '../../size.ts';
+import { byDeviations, bySteps } from './explore.ts';
+import { fragile } from './fragile.ts';
 
 function explore(text: string, question: Question) {
   const exploration = new Exploration(scenariosOf(`scenario: test\n${text}`, fragile)[0]!, question);

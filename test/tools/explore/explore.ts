@@ -1,15 +1,15 @@
-import type { ProtocolDefinition } from '../../../src/api/index.js';
-import { runSeed } from '../../../src/core/runner/run.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import type { StopCause } from '../../../src/operations/workers/jobs/job.js';
-import type { Subject } from '../../../src/operations/workers/jobs/subject.js';
-import { Exploration } from '../../../src/tools/explore/exploration.js';
-import { verdictOfSearch } from '../../../src/tools/explore/goals/verdict.js';
-import { type ExploreState, exploreJob } from '../../../src/tools/explore/job.js';
-import type { ExplorationResult } from '../../../src/tools/explore/result.js';
-import type { Question } from '../../../src/tools/explore/search/search-goal.js';
-import { scenarioOf } from '../../core/runner/scenario-of.js';
+import type { ProtocolDefinition } from '../../../src/api/index.ts';
+import { runSeed } from '../../../src/core/runner/run.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import type { StopCause } from '../../../src/operations/workers/jobs/job.ts';
+import type { Subject } from '../../../src/operations/workers/jobs/subject.ts';
+import { Exploration } from '../../../src/tools/explore/exploration.ts';
+import { verdictOfSearch } from '../../../src/tools/explore/goals/verdict.ts';
+import { type ExploreState, exploreJob } from '../../../src/tools/explore/job.ts';
+import type { ExplorationResult } from '../../../src/tools/explore/result.ts';
+import type { Question } from '../../../src/tools/explore/search/search-goal.ts';
+import { scenarioOf } from '../../core/runner/scenario-of.ts';
 
 export const byDeviations: Question = { by: 'deviations', most: Number.POSITIVE_INFINITY, goal: null };
 export const bySteps: Question = { ...byDeviations, by: 'steps' };

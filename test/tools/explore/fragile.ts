@@ -1,4 +1,4 @@
-import { defineProtocol, type Handlers, Node, type NodeId, type Timeouts } from '../../../src/api/index.js';
+import { defineProtocol, type Handlers, Node, type NodeId, type Timeouts } from '../../../src/api/index.ts';
 
 interface Note {
   readonly type: 'Note';

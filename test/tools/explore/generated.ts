@@ -1,5 +1,5 @@
-import { defineProtocol, type Host, Node, type NodeId, type ProtocolDefinition } from '../../../src/api/index.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
+import { defineProtocol, type Host, Node, type NodeId, type ProtocolDefinition } from '../../../src/api/index.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
 
 /** One number, held in some way. */
 export interface Holder {

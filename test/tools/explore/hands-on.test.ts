@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { CommandError } from '../../../src/core/scenario/text/step-syntax.js';
-import { takenOverScenario } from '../../../src/tools/explore/explored-scenario.js';
-import { HandsOnSession, takeoverAt } from '../../../src/tools/explore/interactive/hands-on.js';
-import { playSchedule, ScheduleMismatch } from '../../../src/tools/explore/replay/play.js';
-import { recorded, scenariosOf } from '../../core/runner/scenario-of.js';
-import { commandsAt } from './by-hand.js';
-import { FIGURE_8, FIGURE_8_COMMANDS } from './figure-8.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { CommandError } from '../../../src/core/scenario/text/step-syntax.ts';
+import { takenOverScenario } from '../../../src/tools/explore/explored-scenario.ts';
+import { HandsOnSession, takeoverAt } from '../../../src/tools/explore/interactive/hands-on.ts';
+import { playSchedule, ScheduleMismatch } from '../../../src/tools/explore/replay/play.ts';
+import { recorded, scenariosOf } from '../../core/runner/scenario-of.ts';
+import { commandsAt } from './by-hand.ts';
+import { FIGURE_8, FIGURE_8_COMMANDS } from './figure-8.ts';
 
 function scenarioOf(protocol: string, rest = 'clients: { count: 2, rate: 50/s }'): Scenario {
   const common = 'nodes: 3\nnetwork: { latency: 1..9ms }\nrun: { for: 1s, settle: 500ms }';

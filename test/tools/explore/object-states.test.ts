@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ObjectStates } from '../../../src/core/models/object-states.js';
-import { Tally } from '../../../src/core/sim/tally.js';
-import { id } from '../../core/checkers/fake-world.js';
+import { ObjectStates } from '../../../src/core/models/object-states.ts';
+import { Tally } from '../../../src/core/sim/tally.ts';
+import { id } from '../../core/checkers/fake-world.ts';
 
 it('restores a Tally that keeps counting', () => {
   const states = new ObjectStates({ isOrdered: true });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { drawIndex, randomStream } from '../../../src/core/sim/random/random.js';
-import { PhaseNetwork } from '../../../src/tools/explore/search/phase-network.js';
-import { sized } from '../../size.js';
+import { drawIndex, randomStream } from '../../../src/core/sim/random/random.ts';
+import { PhaseNetwork } from '../../../src/tools/explore/search/phase-network.ts';
+import { sized } from '../../size.ts';
 
 describe.each([3, 4, 5])('the phases of a walk on %i servers', (size) => {
   it('never connect the active group to the other servers, and include minorities and bare majorities', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import { sized } from '../../size.js';
-import { byDeviations, bySteps, explore } from './explore.js';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import { sized } from '../../size.ts';
+import { byDeviations, bySteps, explore } from './explore.ts';
 
 const MAX_STATES = sized(1000, Number.POSITIVE_INFINITY);
 const transfer = '{ commands: [[{ transfer: { from: a, to: b, amount: 1 } }]] }';

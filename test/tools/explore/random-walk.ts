@@ -1,13 +1,13 @@
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import type { Status } from '../../../src/core/sim/world.js';
-import { exploredScenario } from '../../../src/tools/explore/explored-scenario.js';
-import { playSchedule } from '../../../src/tools/explore/replay/play.js';
-import { scheduledSteps } from '../../../src/tools/explore/replay/schedule.js';
-import { CRASH, FINISH_SYNC, RESTART } from '../../../src/tools/explore/search/action.js';
-import type { PathStep } from '../../../src/tools/explore/search/system.js';
-import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.js';
-import type { Transition } from '../../../src/tools/explore/state/local-state.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import type { Status } from '../../../src/core/sim/world.ts';
+import { exploredScenario } from '../../../src/tools/explore/explored-scenario.ts';
+import { playSchedule } from '../../../src/tools/explore/replay/play.ts';
+import { scheduledSteps } from '../../../src/tools/explore/replay/schedule.ts';
+import { CRASH, FINISH_SYNC, RESTART } from '../../../src/tools/explore/search/action.ts';
+import type { PathStep } from '../../../src/tools/explore/search/system.ts';
+import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.ts';
+import type { Transition } from '../../../src/tools/explore/state/local-state.ts';
 
 /** The final statuses of a random walk, from snapshots and from a replay in the kernel. */
 export interface Walk {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { exploredScenario } from '../../../src/tools/explore/explored-scenario.js';
-import { Observers } from '../../../src/tools/explore/properties/property-listeners.js';
-import { Budgets } from '../../../src/tools/explore/search/budgets.js';
-import { StepSearch } from '../../../src/tools/explore/search/step-search.js';
-import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.js';
-import { scenarioOf } from '../../core/runner/scenario-of.js';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { exploredScenario } from '../../../src/tools/explore/explored-scenario.ts';
+import { Observers } from '../../../src/tools/explore/properties/property-listeners.ts';
+import { Budgets } from '../../../src/tools/explore/search/budgets.ts';
+import { StepSearch } from '../../../src/tools/explore/search/step-search.ts';
+import { HandlerRunner } from '../../../src/tools/explore/state/handler-runner.ts';
+import { scenarioOf } from '../../core/runner/scenario-of.ts';
 
 /** One election and its consequences, with unlimited duplicates. */
 function explored(isReduced: boolean, rest = 'disk: { sync: 0 }') {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId } from '../../../src/api/index.js';
-import type { PropertyContext } from '../../../src/core/checkers/property.js';
-import { exploredScenario } from '../../../src/tools/explore/explored-scenario.js';
-import { playSchedule } from '../../../src/tools/explore/replay/play.js';
-import { exploredHeadline } from '../../../src/tools/explore/report.js';
-import { scenariosOf } from '../../core/runner/scenario-of.js';
-import { byDeviations, explore, smallScenario, someSeedFails } from './explore.js';
+import { defineProtocol, Node, type NodeId } from '../../../src/api/index.ts';
+import type { PropertyContext } from '../../../src/core/checkers/property.ts';
+import { exploredScenario } from '../../../src/tools/explore/explored-scenario.ts';
+import { playSchedule } from '../../../src/tools/explore/replay/play.ts';
+import { exploredHeadline } from '../../../src/tools/explore/report.ts';
+import { scenariosOf } from '../../core/runner/scenario-of.ts';
+import { byDeviations, explore, smallScenario, someSeedFails } from './explore.ts';
 
 /** The parts of a node that the cases use. */
 interface Api {

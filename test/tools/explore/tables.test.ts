@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { randomStream } from '../../../src/core/sim/random/random.js';
-import { KeySet, PairTable } from '../../../src/tools/explore/search/tables.js';
-import { Draws, HIGH, LOW } from '../../../src/tools/explore/state/draws.js';
+import { randomStream } from '../../../src/core/sim/random/random.ts';
+import { KeySet, PairTable } from '../../../src/tools/explore/search/tables.ts';
+import { Draws, HIGH, LOW } from '../../../src/tools/explore/state/draws.ts';
 
 describe('tables', () => {
   it('contain exactly the keys that were added', () => {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId } from '../../../src/api/index.js';
-import type { Reply, Request } from '../../../src/core/models/client.js';
-import { explorationVerdict } from '../../../src/core/verdicts/exploration.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { Exploration } from '../../../src/tools/explore/exploration.js';
-import { failureOf, sampleSchedules, WalkTally, withWalks } from '../../../src/tools/explore/sampling.js';
-import { Unexplorable } from '../../../src/tools/explore/unexplorable.js';
-import { scenarioOf, scenariosOf } from '../../core/runner/scenario-of.js';
-import { sized } from '../../size.js';
-import { bySteps, explore, exploreWithWalks } from './explore.js';
-import { randomWalk } from './random-walk.js';
+import { defineProtocol, Node, type NodeId } from '../../../src/api/index.ts';
+import type { Reply, Request } from '../../../src/core/models/client.ts';
+import { explorationVerdict } from '../../../src/core/verdicts/exploration.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { Exploration } from '../../../src/tools/explore/exploration.ts';
+import { failureOf, sampleSchedules, WalkTally, withWalks } from '../../../src/tools/explore/sampling.ts';
+import { Unexplorable } from '../../../src/tools/explore/unexplorable.ts';
+import { scenarioOf, scenariosOf } from '../../core/runner/scenario-of.ts';
+import { sized } from '../../size.ts';
+import { bySteps, explore, exploreWithWalks } from './explore.ts';
+import { randomWalk } from './random-walk.ts';
 
 const WALKS = sized(2, 200);
 const commands = 'explore: { commands: [[{ write: 1 }, { write: 2 }]] }';

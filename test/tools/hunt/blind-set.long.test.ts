@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { resultOfSeed, sharedWorker } from '../../api/shared-worker.js';
+import { library, written } from '../../api/built.ts';
+import { resultOfSeed, sharedWorker } from '../../api/shared-worker.ts';
 
 interface Mistake {
   readonly protocol: string;

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library, written } from '../../api/built.js';
-import { splitbrain } from '../../cli/binary.js';
+import { library, written } from '../../api/built.ts';
+import { splitbrain } from '../../cli/binary.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { protocols } from '../../../src/protocols/registry.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { sized } from '../../size.js';
+import type { Scenario } from '../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { protocols } from '../../../src/protocols/registry.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { sized } from '../../size.ts';
 
 const baseOf = (fields: object) => new BaseScenario({ scenario: 'a', ...fields }, 'a.yaml', defaultRegistry());
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { distinctFindings } from '../../../src/tools/hunt/node/distinct-findings.js';
-import { library, written } from '../../api/built.js';
-import { sharedWorker } from '../../api/shared-worker.js';
+import { distinctFindings } from '../../../src/tools/hunt/node/distinct-findings.ts';
+import { library, written } from '../../api/built.ts';
+import { sharedWorker } from '../../api/shared-worker.ts';
 
 const pool = sharedWorker();
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../../src/api/node/index.js';
-import { plainPainter, reporters } from '../../../src/report/index.js';
-import { huntReport } from '../../../src/tools/hunt/report.js';
-import { writeLock } from '../../api/locks.js';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../../src/api/node/index.ts';
+import { plainPainter, reporters } from '../../../src/report/index.ts';
+import { huntReport } from '../../../src/tools/hunt/report.ts';
+import { writeLock } from '../../api/locks.ts';
+import { temporaryDirectory } from '../../cli/binary.ts';
 
 const pool = new WorkerPool({ size: 1 });
 afterAll(() => pool.close());

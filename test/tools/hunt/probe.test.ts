@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.js';
-import { withoutPause } from '../../../src/core/runner/turns.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { registryWith } from '../../../src/protocols/registry-with.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { probe } from '../../../src/tools/hunt/generate/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { SeedBudget } from '../../../src/tools/hunt/node/seed-budget.js';
-import { seedOfTurn } from './turns.js';
+import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.ts';
+import { withoutPause } from '../../../src/core/runner/turns.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { registryWith } from '../../../src/protocols/registry-with.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { probe } from '../../../src/tools/hunt/generate/probe.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { SeedBudget } from '../../../src/tools/hunt/node/seed-budget.ts';
+import { seedOfTurn } from './turns.ts';
 
 type Beat = { readonly type: 'Beat' };
 const BEAT_US = 60_000;

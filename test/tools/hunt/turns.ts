@@ -1,4 +1,4 @@
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
 
 /** The first seed of a turn of the rotation. From the eleventh on, each follows a turn of compound faults. */
 export function seedOfTurn(turn: number): number {

@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { Document } from '../../../src/core/scenario/index.js';
-import { hasDeadline } from '../../../src/core/scenario/sections/eventually.js';
-import { defaultRegistry } from '../../../src/operations/default-registry.js';
-import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.js';
-import { makesFaulty } from '../../../src/tools/hunt/generate/fault-entries.js';
-import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.js';
-import { type GeneratedScenario, ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.js';
-import { changesMembers } from '../../../src/tools/hunt/generate/written-faults.js';
-import { omittedFaultFacts } from '../../../src/tools/hunt/node/omitted-faults.js';
+import type { Document } from '../../../src/core/scenario/index.ts';
+import { hasDeadline } from '../../../src/core/scenario/sections/eventually.ts';
+import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
+import { makesFaulty } from '../../../src/tools/hunt/generate/fault-entries.ts';
+import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';
+import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
+import { type GeneratedScenario, ScenarioGenerator } from '../../../src/tools/hunt/generate/scenario-generator.ts';
+import { changesMembers } from '../../../src/tools/hunt/generate/written-faults.ts';
+import { omittedFaultFacts } from '../../../src/tools/hunt/node/omitted-faults.ts';
 
 function baseOf(protocol: string, fields: string): BaseScenario {
   const document = { scenario: 'a', protocol: { use: protocol }, ...parse(`{ ${fields} }`) };

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createLab } from '../../../src/tools/labs/node/create-lab.js';
-import { directoryWith, root, temporaryDirectory } from '../../cli/binary.js';
+import { createLab } from '../../../src/tools/labs/node/create-lab.ts';
+import { directoryWith, root, temporaryDirectory } from '../../cli/binary.ts';
 
 it.each([
   ['python', 'node.py'],

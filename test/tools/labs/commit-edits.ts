@@ -1,5 +1,5 @@
 /** Changes to the reference solutions of the lab on two-phase commit: mistakes, and designs that are also correct. */
-import type { StudentBug } from './student-bugs.js';
+import type { StudentBug } from './student-bugs.ts';
 
 type Edits = StudentBug['edits'];
 

@@ -1,14 +1,14 @@
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { plainPainter } from '../../../src/report/painter.js';
-import { gradeFormats } from '../../../src/tools/labs/report/formats.js';
-import { library } from '../../api/built.js';
-import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sampled } from '../../size.js';
-import { shortcuts } from './shortcuts.js';
-import { studentBugs } from './student-bugs.js';
-import { partOfLab, sizedLab, skeleton, solution } from './submissions.js';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { gradeFormats } from '../../../src/tools/labs/report/formats.ts';
+import { library } from '../../api/built.ts';
+import { root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
+import { sampled } from '../../size.ts';
+import { shortcuts } from './shortcuts.ts';
+import { studentBugs } from './student-bugs.ts';
+import { partOfLab, sizedLab, skeleton, solution } from './submissions.ts';
 
 const { createLab, grade } = library;
 const quick = { lab: sizedLab('raft'), stage: 'election', seeds: 1 };

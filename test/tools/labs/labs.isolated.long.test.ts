@@ -3,12 +3,12 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { library } from '../../api/built.js';
-import { root, splitbrain } from '../../cli/binary.js';
-import { sampled, sized } from '../../size.js';
-import { shortcuts } from './shortcuts.js';
-import { type StudentBug, studentBugs } from './student-bugs.js';
-import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.js';
+import { library } from '../../api/built.ts';
+import { root, splitbrain } from '../../cli/binary.ts';
+import { sampled, sized } from '../../size.ts';
+import { shortcuts } from './shortcuts.ts';
+import { type StudentBug, studentBugs } from './student-bugs.ts';
+import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.ts';
 
 /** For each lab, a scenario that its first student bug fails. The small size grades no other scenario for that bug. */
 const catchesFirstBug: Readonly<Record<string, string>> = {

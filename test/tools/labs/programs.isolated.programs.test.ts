@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../size.js';
-import { programBugs } from './student-bugs.js';
-import { gradeOf, skeleton, solution } from './submissions.js';
+import { sized } from '../../size.ts';
+import { programBugs } from './student-bugs.ts';
+import { gradeOf, skeleton, solution } from './submissions.ts';
 
 const scope = sized({ stage: 'election', seeds: 1 }, {});
 const maxPoints = sized(25, 100);

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { library } from '../../api/built.js';
-import { root } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import type { StudentBug } from './student-bugs.js';
+import { library } from '../../api/built.ts';
+import { root } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import type { StudentBug } from './student-bugs.ts';
 
 const folders = mkdtempSync(join(tmpdir(), 'splitbrain-labs-'));
 afterAll(() => rmSync(folders, { recursive: true, force: true }));

@@ -1,10 +1,10 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root, splitbrain } from '../../cli/binary.js';
-import { sized } from '../../size.js';
-import { correctDesigns, mistakes } from './commit-edits.js';
-import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.js';
+import { root, splitbrain } from '../../cli/binary.ts';
+import { sized } from '../../size.ts';
+import { correctDesigns, mistakes } from './commit-edits.ts';
+import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.ts';
 
 const LAB = 'two-phase-commit';
 

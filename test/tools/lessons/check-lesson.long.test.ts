@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { plainPainter } from '../../../src/report/painter.js';
-import { checkLesson } from '../../../src/tools/lessons/check-lesson.js';
-import { withoutAnswers } from '../../../src/tools/lessons/lesson.js';
-import { blockLines } from '../../../src/tools/lessons/lesson-text.js';
-import { readLesson } from '../../../src/tools/lessons/read-lesson.js';
-import { sized } from '../../size.js';
+import { plainPainter } from '../../../src/report/painter.ts';
+import { checkLesson } from '../../../src/tools/lessons/check-lesson.ts';
+import { withoutAnswers } from '../../../src/tools/lessons/lesson.ts';
+import { blockLines } from '../../../src/tools/lessons/lesson-text.ts';
+import { readLesson } from '../../../src/tools/lessons/read-lesson.ts';
+import { sized } from '../../size.ts';
 
 /** A valid lesson. Each test breaks one part of it. */
 const right = `# Who leads?

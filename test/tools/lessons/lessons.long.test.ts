@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkLesson } from '../../../src/tools/lessons/check-lesson.js';
-import { readLesson } from '../../../src/tools/lessons/read-lesson.js';
+import { checkLesson } from '../../../src/tools/lessons/check-lesson.ts';
+import { readLesson } from '../../../src/tools/lessons/read-lesson.ts';
 
 const directory = new URL('../../../lessons/', import.meta.url);
 const files = readdirSync(directory).filter((name) => name.endsWith('.md'));

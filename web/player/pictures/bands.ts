@@ -1,7 +1,7 @@
-import type { Actor, Animation } from '../../animation.js';
-import { looksOf } from './looks.js';
-import { cross } from './shapes.js';
-import { inkOn, SMALLEST_FONT, sans, type Theme } from './theme.js';
+import type { Actor, Animation } from '../../animation.ts';
+import { looksOf } from './looks.ts';
+import { cross } from './shapes.ts';
+import { inkOn, SMALLEST_FONT, sans, type Theme } from './theme.ts';
 
 /** A period in which a node's appearance does not change. It is drawn as a band in the node's lane. */
 interface Span {

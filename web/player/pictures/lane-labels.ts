@@ -1,9 +1,9 @@
-import { type Animation, countUpTo, messageLabelOf } from '../../animation.js';
-import { counterexample, horizonUs } from '../state.js';
-import type { Lanes } from './lanes.js';
-import { arrow, type Pen } from './shapes.js';
-import { sans, type Theme } from './theme.js';
-import { gutter } from './time-axis.js';
+import { type Animation, countUpTo, messageLabelOf } from '../../animation.ts';
+import { counterexample, horizonUs } from '../state.ts';
+import type { Lanes } from './lanes.ts';
+import { arrow, type Pen } from './shapes.ts';
+import { sans, type Theme } from './theme.ts';
+import { gutter } from './time-axis.ts';
 
 /**
  * The minimum lane height for message labels. A smaller lane leaves no room for text between its own labels and those

@@ -1,6 +1,6 @@
-import { NOT_SYNCED_LEGEND } from '../../../src/core/protocol/picture-labels.js';
-import { progressAt } from '../../../src/report/player/tracks.js';
-import { type Actor, type Animation, valueAt } from '../../animation.js';
+import { NOT_SYNCED_LEGEND } from '../../../src/core/protocol/picture-labels.ts';
+import { progressAt } from '../../../src/report/player/tracks.ts';
+import { type Actor, type Animation, valueAt } from '../../animation.ts';
 
 /** The three fills of a replicated entry, and what each of them means. */
 export const COMMITMENTS = {

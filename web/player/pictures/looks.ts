@@ -1,5 +1,5 @@
-import { type Actor, type Animation, epochInWords, valueAt } from '../../animation.js';
-import { colourOf, type Theme } from './theme.js';
+import { type Actor, type Animation, epochInWords, valueAt } from '../../animation.ts';
+import { colourOf, type Theme } from './theme.ts';
 
 /** The appearance of a node at one moment. */
 export interface Looks {

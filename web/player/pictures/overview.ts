@@ -1,11 +1,11 @@
-import { instant } from '../../../src/core/base/text/quantities.js';
-import type { Animation } from '../../animation.js';
-import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.js';
-import { drawBandLabels, drawSpans, spansOf } from './bands.js';
-import type { Frame } from './canvas.js';
-import { cross, line } from './shapes.js';
-import { SMALLEST_FONT, sans, type Theme, theme } from './theme.js';
-import { drawCurtain, gutter, label, niceStep } from './time-axis.js';
+import { instant } from '../../../src/core/base/text/quantities.ts';
+import type { Animation } from '../../animation.ts';
+import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.ts';
+import { drawBandLabels, drawSpans, spansOf } from './bands.ts';
+import type { Frame } from './canvas.tsx';
+import { cross, line } from './shapes.ts';
+import { SMALLEST_FONT, sans, type Theme, theme } from './theme.ts';
+import { drawCurtain, gutter, label, niceStep } from './time-axis.ts';
 
 const pictures = new WeakMap<Animation, { readonly key: string; readonly picture: HTMLCanvasElement }>();
 

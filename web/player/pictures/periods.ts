@@ -1,8 +1,8 @@
 // Draws the periods that the metrics have measured. They often share a start, so one line carries all of them.
-import type { Animation } from '../../animation.js';
-import { line } from './shapes.js';
-import { SMALLEST_FONT, sans, type Theme } from './theme.js';
-import { gutter } from './time-axis.js';
+import type { Animation } from '../../animation.ts';
+import { line } from './shapes.ts';
+import { SMALLEST_FONT, sans, type Theme } from './theme.ts';
+import { gutter } from './time-axis.ts';
 
 const STRIP_HEIGHT = 15;
 const LABEL_GAP = 4;

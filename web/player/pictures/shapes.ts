@@ -1,4 +1,4 @@
-import type { Point } from '../../cluster/curves.js';
+import type { Point } from '../../cluster/curves.ts';
 
 export type Pen = CanvasRenderingContext2D;
 

@@ -1,9 +1,9 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { ClusterPicture, PictureText } from '../../../src/core/protocol/picture.js';
-import { type Animation, valueAt } from '../../animation.js';
-import { animation, type Moment, moment } from '../state.js';
-import { colourOf, textColour, theme } from './theme.js';
+import type { ClusterPicture, PictureText } from '../../../src/core/protocol/picture.ts';
+import { type Animation, valueAt } from '../../animation.ts';
+import { animation, type Moment, moment } from '../state.ts';
+import { colourOf, textColour, theme } from './theme.ts';
 
 /** Headings with more characters than this in total, such as the names of five acceptors, are written vertically. */
 const WIDEST_HEADINGS = 56;

@@ -1,5 +1,5 @@
-import { horizonUs } from '../state.js';
-import { SMALLEST_FONT, sans, type Theme } from './theme.js';
+import { horizonUs } from '../state.ts';
+import { SMALLEST_FONT, sans, type Theme } from './theme.ts';
 
 /** The width of the column of node names, left of the time axis. It has room for `coordinator1`. */
 export const gutter = 92;

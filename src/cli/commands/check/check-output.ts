@@ -1,9 +1,9 @@
-import { playerPage } from '../../../operations/load/player.js';
-import type { CheckReport } from '../../../report/index.js';
-import { writeReports } from '../../output/command-output.js';
-import { createPainter } from '../../output/painter.js';
-import type { ReporterChoice } from '../../output/reporters.js';
-import { warn } from '../../output/terminal.js';
+import { playerPage } from '../../../operations/load/player.ts';
+import type { CheckReport } from '../../../report/index.ts';
+import { writeReports } from '../../output/command-output.ts';
+import { createPainter } from '../../output/painter.ts';
+import type { ReporterChoice } from '../../output/reporters.ts';
+import { warn } from '../../output/terminal.ts';
 
 /** Writes the reports of `check`. Returns true if every report was written. */
 export async function writeCheckReports(

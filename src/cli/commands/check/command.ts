@@ -1,14 +1,14 @@
-import { megabytes, share } from '../../../core/base/text/quantities.js';
-import { worstOf } from '../../../report/reporters/histories.js';
-import { checkHistories } from '../../../tools/check/node/index.js';
-import type { CheckOptions, CheckProgress } from '../../../tools/check/options.js';
-import { type ExitCode, exitCodeOf } from '../../exit-code.js';
-import type { GlobalFlags } from '../../flags/common-options.js';
-import { checkReportFiles } from '../../output/command-output.js';
-import { parseReporters } from '../../output/reporters.js';
-import { statusLine, warn } from '../../output/terminal.js';
-import { signals } from '../../signals.js';
-import { writeCheckReports } from './check-output.js';
+import { megabytes, share } from '../../../core/base/text/quantities.ts';
+import { worstOf } from '../../../report/reporters/histories.ts';
+import { checkHistories } from '../../../tools/check/node/index.ts';
+import type { CheckOptions, CheckProgress } from '../../../tools/check/options.ts';
+import { type ExitCode, exitCodeOf } from '../../exit-code.ts';
+import type { GlobalFlags } from '../../flags/common-options.ts';
+import { checkReportFiles } from '../../output/command-output.ts';
+import { parseReporters } from '../../output/reporters.ts';
+import { statusLine, warn } from '../../output/terminal.ts';
+import { signals } from '../../signals.ts';
+import { writeCheckReports } from './check-output.ts';
 
 interface CheckFlags extends CheckOptions, GlobalFlags {
   readonly reporter?: readonly string[];

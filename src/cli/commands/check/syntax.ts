@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../exit-code.js';
-import { collect, examples, options } from '../../flags/help.js';
+import type { Answer } from '../../exit-code.ts';
+import { collect, examples, options } from '../../flags/help.ts';
 
 export function addCheck(program: Command, answer: Answer): void {
   program
@@ -45,7 +45,7 @@ export function addCheck(program: Command, answer: Answer): void {
       ),
     )
     .action(async (paths: readonly string[], _options, self: Command) => {
-      const { checkCommand } = await import('./command.js');
+      const { checkCommand } = await import('./command.ts');
       answer(await checkCommand(paths, self.optsWithGlobals()));
     });
 }

@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { asInvoked, PROGRAM } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { forwardSlashes, noSuchFile } from '../../../io/files.js';
-import { refuseReplacing, replacedBy } from '../../../io/input-guard.js';
-import type { Selection } from '../../../operations/load/select.js';
-import type { SweepOptions } from '../../../operations/sweep.js';
-import { baseline as baselineReporter } from '../../../report/reporters/baseline.js';
-import { json } from '../../../report/reporters/json.js';
-import { quoted } from '../../../report/reproduce.js';
-import type { CompareOptions } from '../../../tools/compare/node/index.js';
-import type { ReporterChoice } from '../../output/reporters.js';
-import type { ReportingPlan } from '../../output/reporting.js';
-import { warn } from '../../output/terminal.js';
-import { type ProjectFlags, projectOf } from '../../project.js';
+import { asInvoked, PROGRAM } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { forwardSlashes, noSuchFile } from '../../../io/files.ts';
+import { refuseReplacing, replacedBy } from '../../../io/input-guard.ts';
+import type { Selection } from '../../../operations/load/select.ts';
+import type { SweepOptions } from '../../../operations/sweep.ts';
+import { baseline as baselineReporter } from '../../../report/reporters/baseline.ts';
+import { json } from '../../../report/reporters/json.ts';
+import { quoted } from '../../../report/reproduce.ts';
+import type { CompareOptions } from '../../../tools/compare/node/index.ts';
+import type { ReporterChoice } from '../../output/reporters.ts';
+import type { ReportingPlan } from '../../output/reporting.ts';
+import { warn } from '../../output/terminal.ts';
+import { type ProjectFlags, projectOf } from '../../project.ts';
 
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
 export interface BaselineFlags extends Pick<CompareOptions, 'tolerance' | 'denyWarnings'>, ProjectFlags {
@@ -150,10 +150,10 @@ async function comparisonWith(
   { scenarios, skipped = [] }: Selection,
   flags: ComparedFlags,
 ): Promise<Compare> {
-  const { prepareComparison, withAccept } = await import('../../../tools/compare/node/index.js');
-  const { readReportOrBaseline } = await import('../../../operations/store/formats/read-report.js');
-  const { namesOf } = await import('../../../operations/store/migrations/names.js');
-  const { comparisonReport } = await import('../../../tools/compare/report/report.js');
+  const { prepareComparison, withAccept } = await import('../../../tools/compare/node/index.ts');
+  const { readReportOrBaseline } = await import('../../../operations/store/formats/read-report.ts');
+  const { namesOf } = await import('../../../operations/store/migrations/names.ts');
+  const { comparisonReport } = await import('../../../tools/compare/report/report.ts');
   const stored = readReportOrBaseline(path, namesOf(...scenarios.map(({ protocol }) => protocol)));
   // A CI job names both its scenarios and its baseline, and must still notice that a scenario was removed.
   const ignoredBySelection = flags.baseline === undefined ? 'absent' : 'unselected';

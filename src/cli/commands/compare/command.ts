@@ -1,9 +1,9 @@
-import { type CompareOptions, compare } from '../../../tools/compare/node/index.js';
-import { comparisonReport } from '../../../tools/compare/report/report.js';
-import { type ExitCode, exitCodeOf } from '../../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../../flags/common-options.js';
-import { commandReporters, writeCommandReport } from '../../output/command-output.js';
-import { tolerancesOf } from './baseline.js';
+import { type CompareOptions, compare } from '../../../tools/compare/node/index.ts';
+import { comparisonReport } from '../../../tools/compare/report/report.ts';
+import { type ExitCode, exitCodeOf } from '../../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../../flags/common-options.ts';
+import { commandReporters, writeCommandReport } from '../../output/command-output.ts';
+import { tolerancesOf } from './baseline.ts';
 
 interface CompareFlags extends CompareOptions, GlobalFlags {
   readonly reporter?: readonly string[];

@@ -1,13 +1,13 @@
-import { forStoring } from '../../../core/base/text/commands.js';
-import { plainPainter } from '../../../report/painter.js';
-import type { CommandReport } from '../../../report/reporters/command-report.js';
-import { plural, withCommas } from '../../../report/terminal/text.js';
-import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../../../tools/explore/node/index.js';
-import { type ExitCode, exitCodeOf } from '../../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../../flags/common-options.js';
-import { commandReporters, writeCommandReport } from '../../output/command-output.js';
-import { elapsed, whileShown } from '../../output/progress.js';
-import { warn } from '../../output/terminal.js';
+import { forStoring } from '../../../core/base/text/commands.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import type { CommandReport } from '../../../report/reporters/command-report.ts';
+import { plural, withCommas } from '../../../report/terminal/text.ts';
+import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../../../tools/explore/node/index.ts';
+import { type ExitCode, exitCodeOf } from '../../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../../flags/common-options.ts';
+import { commandReporters, writeCommandReport } from '../../output/command-output.ts';
+import { elapsed, whileShown } from '../../output/progress.ts';
+import { warn } from '../../output/terminal.ts';
 
 interface ExploreFlags extends ExploreOptions, GlobalFlags {
   readonly reporter?: readonly string[];

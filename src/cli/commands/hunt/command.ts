@@ -1,14 +1,14 @@
-import { kindOf } from '../../../io/files.js';
-import { type HuntOptions, hunt } from '../../../tools/hunt/node/index.js';
-import { type ExitCode, exitCodeOf } from '../../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../../flags/common-options.js';
-import { checkDeferral, resolveShard, type ShardFlags } from '../../flags/shard-flags.js';
-import { commandReporters, writeCommandReport } from '../../output/command-output.js';
-import { finalLine } from '../../output/progress.js';
-import { warn } from '../../output/terminal.js';
-import { isWholeProject, projectOf, scenariosOf } from '../../project.js';
-import { withHuntProgress } from './gate.js';
-import { huntReportWithPage } from './report.js';
+import { kindOf } from '../../../io/files.ts';
+import { type HuntOptions, hunt } from '../../../tools/hunt/node/index.ts';
+import { type ExitCode, exitCodeOf } from '../../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../../flags/common-options.ts';
+import { checkDeferral, resolveShard, type ShardFlags } from '../../flags/shard-flags.ts';
+import { commandReporters, writeCommandReport } from '../../output/command-output.ts';
+import { finalLine } from '../../output/progress.ts';
+import { warn } from '../../output/terminal.ts';
+import { isWholeProject, projectOf, scenariosOf } from '../../project.ts';
+import { withHuntProgress } from './gate.ts';
+import { huntReportWithPage } from './report.ts';
 
 interface HuntFlags extends HuntOptions, ShardFlags, GlobalFlags {}
 

@@ -1,14 +1,14 @@
-import { forSweep, selectScenarios } from '../../../operations/load/select.js';
-import type { CommandReport } from '../../../report/reporters/command-report.js';
-import { plural, withCommas } from '../../../report/terminal/text.js';
-import { afterRegressions, huntSelection } from '../../../tools/hunt/node/hunt-selection.js';
-import type { HuntOptions, HuntProgress } from '../../../tools/hunt/node/options.js';
-import { spokenRate, spokenSeconds, whileShown } from '../../output/progress.js';
-import type { SweepContext } from '../../output/sweep-reporting.js';
-import { warn } from '../../output/terminal.js';
-import { type ProjectFlags, projectOf } from '../../project.js';
-import { signals } from '../../signals.js';
-import { huntReportWithPage } from './report.js';
+import { forSweep, selectScenarios } from '../../../operations/load/select.ts';
+import type { CommandReport } from '../../../report/reporters/command-report.ts';
+import { plural, withCommas } from '../../../report/terminal/text.ts';
+import { afterRegressions, huntSelection } from '../../../tools/hunt/node/hunt-selection.ts';
+import type { HuntOptions, HuntProgress } from '../../../tools/hunt/node/options.ts';
+import { spokenRate, spokenSeconds, whileShown } from '../../output/progress.ts';
+import type { SweepContext } from '../../output/sweep-reporting.ts';
+import { warn } from '../../output/terminal.ts';
+import { type ProjectFlags, projectOf } from '../../project.ts';
+import { signals } from '../../signals.ts';
+import { huntReportWithPage } from './report.ts';
 
 /**
  * Prepares the hunt of `run --hunt` or `merge --hunt`. It always runs the same seeds, and one failure settles the

@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs';
-import { forStoring, replayFileCommand } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { resultOfSeed } from '../../../core/runner/sweep/sweep.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../../../operations/load/failing-seed.js';
-import { pageOrder } from '../../../operations/load/page-request.js';
-import { explainFailures } from '../../../operations/sweeps/explain-failures.js';
-import { MOST_RECORDINGS } from '../../../operations/sweeps/record-for-report.js';
-import { withPool } from '../../../operations/workers/pool/pool.js';
-import { Stop } from '../../../operations/workers/pool/stop.js';
-import { COLUMNS, type FailurePage, failurePage } from '../../../report/page/failure-page.js';
-import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
-import { plainPainter } from '../../../report/painter.js';
-import type { Finding, HuntResult } from '../../../tools/hunt/generate/result.js';
-import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../../../tools/hunt/report.js';
-import { recordChosen } from '../../../tools/replay/node/index.js';
+import { forStoring, replayFileCommand } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { resultOfSeed } from '../../../core/runner/sweep/sweep.ts';
+import { chooseRun, type OneRun, type SeedChoice } from '../../../operations/load/failing-seed.ts';
+import { pageOrder } from '../../../operations/load/page-request.ts';
+import { explainFailures } from '../../../operations/sweeps/explain-failures.ts';
+import { MOST_RECORDINGS } from '../../../operations/sweeps/record-for-report.ts';
+import { withPool } from '../../../operations/workers/pool/pool.ts';
+import { Stop } from '../../../operations/workers/pool/stop.ts';
+import { COLUMNS, type FailurePage, failurePage } from '../../../report/page/failure-page.ts';
+import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import type { Finding, HuntResult } from '../../../tools/hunt/generate/result.ts';
+import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../../../tools/hunt/report.ts';
+import { recordChosen } from '../../../tools/replay/node/index.ts';
 
 export type PageOptions = Pick<SeedChoice, 'strict' | 'signal'>;
 

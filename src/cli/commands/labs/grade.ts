@@ -1,14 +1,14 @@
-import { forStoring } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { type Painter, plainPainter } from '../../../report/painter.js';
-import { usual } from '../../../report/reporters/default-text.js';
-import { type GradeOptions, grade } from '../../../tools/labs/node/grade.js';
-import { gradeFormats, gradescopeResults } from '../../../tools/labs/report/formats.js';
-import { type ExitCode, exitCode } from '../../exit-code.js';
-import { commonOptions, type GlobalFlags } from '../../flags/common-options.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../output/outputs.js';
-import { elapsed, whileShown } from '../../output/progress.js';
-import { warn } from '../../output/terminal.js';
+import { forStoring } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { type Painter, plainPainter } from '../../../report/painter.ts';
+import { usual } from '../../../report/reporters/default-text.ts';
+import { type GradeOptions, grade } from '../../../tools/labs/node/grade.ts';
+import { gradeFormats, gradescopeResults } from '../../../tools/labs/report/formats.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { commonOptions, type GlobalFlags } from '../../flags/common-options.ts';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../output/outputs.ts';
+import { elapsed, whileShown } from '../../output/progress.ts';
+import { warn } from '../../output/terminal.ts';
 
 type GradeFlags = GradeOptions & GlobalFlags & { readonly reporter?: readonly string[] };
 

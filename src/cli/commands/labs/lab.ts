@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { invocation } from '../../../core/base/text/commands.js';
-import { quoted } from '../../../report/reproduce.js';
-import { type CreateLabOptions, createLab } from '../../../tools/labs/node/create-lab.js';
-import { bundledLabs } from '../../../tools/labs/node/lab.js';
-import { type ExitCode, exitCode } from '../../exit-code.js';
-import { warn } from '../../output/terminal.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { quoted } from '../../../report/reproduce.ts';
+import { type CreateLabOptions, createLab } from '../../../tools/labs/node/create-lab.ts';
+import { bundledLabs } from '../../../tools/labs/node/lab.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { warn } from '../../output/terminal.ts';
 
 /** `splitbrain lab`: creates the folder for a programming lab. */
 export function labCommand(name: string, flags: CreateLabOptions): ExitCode {

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../exit-code.js';
-import { collect, examples } from '../../flags/help.js';
+import type { Answer } from '../../exit-code.ts';
+import { collect, examples } from '../../flags/help.ts';
 
 export function addLab(program: Command, answer: Answer): void {
   program
@@ -11,7 +11,7 @@ export function addLab(program: Command, answer: Answer): void {
     .option('-o, --output <directory>', 'the folder to create (default: NAME-lab)')
     .addHelpText('after', examples(['splitbrain lab raft --language typescript', 'writes raft-lab/']))
     .action(async (name: string, _options, self: Command) => {
-      const { labCommand } = await import('./lab.js');
+      const { labCommand } = await import('./lab.ts');
       answer(labCommand(name, self.optsWithGlobals()));
     });
 }
@@ -43,7 +43,7 @@ export function addGrade(program: Command, answer: Answer): void {
     )
     .addHelpText('after', "\nSubmissions are code, and run with your user's permissions. Grade them in a sandbox.")
     .action(async (folders: readonly string[], _options, self: Command) => {
-      const { gradeCommand } = await import('./grade.js');
+      const { gradeCommand } = await import('./grade.ts');
       answer(await gradeCommand(folders, self.optsWithGlobals()));
     });
 }

@@ -1,17 +1,17 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { playerPage } from '../../../operations/load/player.js';
-import { pageOf } from '../../../report/page/opening.js';
-import { paragraph, plural } from '../../../report/terminal/text.js';
-import { checkLesson } from '../../../tools/lessons/check-lesson.js';
-import { abstractOf } from '../../../tools/lessons/lesson.js';
-import { type ExitCode, exitCode } from '../../exit-code.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../output/outputs.js';
-import { createPainter } from '../../output/painter.js';
-import { columnsOf, print, warn } from '../../output/terminal.js';
-import { withImages } from './embed-images.js';
-import { filesOf, lessonFiles, lessonIn, protocolOf, readLessonFile } from './lesson-files.js';
-import { lessonsForPage } from './lessons-for-page.js';
-import { takeLesson } from './take-lesson.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { playerPage } from '../../../operations/load/player.ts';
+import { pageOf } from '../../../report/page/opening.ts';
+import { paragraph, plural } from '../../../report/terminal/text.ts';
+import { checkLesson } from '../../../tools/lessons/check-lesson.ts';
+import { abstractOf } from '../../../tools/lessons/lesson.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../output/outputs.ts';
+import { createPainter } from '../../output/painter.ts';
+import { columnsOf, print, warn } from '../../output/terminal.ts';
+import { withImages } from './embed-images.ts';
+import { filesOf, lessonFiles, lessonIn, protocolOf, readLessonFile } from './lesson-files.ts';
+import { lessonsForPage } from './lessons-for-page.ts';
+import { takeLesson } from './take-lesson.ts';
 
 interface LearnOptions {
   readonly html?: true;
@@ -54,7 +54,7 @@ export async function learnCommand(names: readonly string[], options: LearnOptio
 async function writeCourse(directory: string, names: readonly string[], options: LearnOptions): Promise<ExitCode> {
   if (options.html || options.output !== undefined)
     throw new UsageError('--site writes a folder, so it cannot be combined with --html or -o.');
-  const { lessons, scenarios, index } = await (await import('./site/write-site.js')).writeSite(
+  const { lessons, scenarios, index } = await (await import('./site/write-site.ts')).writeSite(
     directory,
     names,
     warn,
@@ -62,7 +62,7 @@ async function writeCourse(directory: string, names: readonly string[], options:
   );
   print(`Wrote a site with ${plural(lessons, 'lesson')} and ${plural(scenarios, 'scenario')}.`);
   print(`Put ${directory} on any web server, or open ${index}.`);
-  if (options.open) await (await import('../../output/open-file.js')).openFile(index);
+  if (options.open) await (await import('../../output/open-file.ts')).openFile(index);
   return exitCode.pass;
 }
 
@@ -75,7 +75,7 @@ async function writePage(names: readonly string[], { output, open, title }: Lear
   checkWritable([file]);
   await writeOutput(file, [pageOf(playerPage(), { lessons, title })]);
   if (file !== STANDARD_OUTPUT) print(`Wrote ${file}. Open it in a browser. The file is self-contained.`);
-  if (open) await (await import('../../output/open-file.js')).openFile(file);
+  if (open) await (await import('../../output/open-file.ts')).openFile(file);
   return exitCode.pass;
 }
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
-import { declareInputs } from '../../../io/input-guard.js';
-import type { Image } from '../../../tools/lessons/blocks.js';
-import { imagesIn, type Lesson } from '../../../tools/lessons/lesson.js';
+import { declareInputs } from '../../../io/input-guard.ts';
+import type { Image } from '../../../tools/lessons/blocks.ts';
+import { imagesIn, type Lesson } from '../../../tools/lessons/lesson.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.png': 'png',

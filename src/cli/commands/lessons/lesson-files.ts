@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { nearest } from '../../../core/base/text/nearest.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { customProtocolPath } from '../../../core/scenario/load.js';
-import { expand } from '../../../io/files.js';
-import { packageRoot } from '../../../io/package-root.js';
-import { readText } from '../../../io/text-file.js';
-import type { Lesson } from '../../../tools/lessons/lesson.js';
-import { type LessonError, readLesson } from '../../../tools/lessons/read-lesson.js';
+import { nearest } from '../../../core/base/text/nearest.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { customProtocolPath } from '../../../core/scenario/load.ts';
+import { expand } from '../../../io/files.ts';
+import { packageRoot } from '../../../io/package-root.ts';
+import { readText } from '../../../io/text-file.ts';
+import type { Lesson } from '../../../tools/lessons/lesson.ts';
+import { type LessonError, readLesson } from '../../../tools/lessons/read-lesson.ts';
 
 /** Returns the bundled lessons in order. Their file names start with a number. */
 export function lessonFiles(): readonly string[] {
@@ -62,7 +62,7 @@ export async function protocolOf(lesson: Lesson, file: string) {
   if (paths.length > 1)
     throw new UsageError(`${file}: a lesson can use only one protocol file, not ${paths.join(' and ')}.`);
   if (paths.length === 0) return undefined;
-  const { loadProtocol } = await import('../../../operations/load/load-protocol.js');
+  const { loadProtocol } = await import('../../../operations/load/load-protocol.ts');
   const definition = await loadProtocol(paths[0]!, file);
   if (definition.asyncPrograms !== undefined) throw new UsageError(`${file}: a lesson cannot use an async program.`);
   return { definition, source: { file, text: own[0]! } };

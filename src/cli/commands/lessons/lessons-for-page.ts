@@ -1,8 +1,8 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { carriedProtocol, refuseSecrets } from '../../../operations/load/player.js';
-import { type Lesson, withoutAnswers } from '../../../tools/lessons/lesson.js';
-import { withImages } from './embed-images.js';
-import { lessonIn, protocolOf } from './lesson-files.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { carriedProtocol, refuseSecrets } from '../../../operations/load/player.ts';
+import { type Lesson, withoutAnswers } from '../../../tools/lessons/lesson.ts';
+import { withImages } from './embed-images.ts';
+import { lessonIn, protocolOf } from './lesson-files.ts';
 
 /** Reads lessons for an HTML page. The result includes their images and protocols, but not their solutions. */
 export async function lessonsForPage(files: readonly string[], onWarning: (text: string) => void): Promise<Lesson[]> {

@@ -1,9 +1,9 @@
 import { createInterface } from 'node:readline';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Painter } from '../../../report/painter.js';
-import { paragraph, plural, wrap } from '../../../report/terminal/text.js';
-import type { Block } from '../../../tools/lessons/blocks.js';
-import { examine } from '../../../tools/lessons/examine.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Painter } from '../../../report/painter.ts';
+import { paragraph, plural, wrap } from '../../../report/terminal/text.ts';
+import type { Block } from '../../../tools/lessons/blocks.ts';
+import { examine } from '../../../tools/lessons/examine.ts';
 import {
   type Exercise,
   type Lesson,
@@ -11,13 +11,13 @@ import {
   type Puzzle,
   type Step,
   solved,
-} from '../../../tools/lessons/lesson.js';
-import { blockLines, terminalText } from '../../../tools/lessons/lesson-text.js';
-import { attemptOf, scenarioOfPuzzle, withMessageNamed } from '../../../tools/lessons/puzzle.js';
-import { effectLines, helpLines, positionLines } from '../../../tools/lessons/puzzle-text.js';
-import { RunText } from '../../../tools/lessons/run-text.js';
-import { InvalidScenario, scenarioOf } from '../../../tools/lessons/witness.js';
-import { columnsOf, print } from '../../output/terminal.js';
+} from '../../../tools/lessons/lesson.ts';
+import { blockLines, terminalText } from '../../../tools/lessons/lesson-text.ts';
+import { attemptOf, scenarioOfPuzzle, withMessageNamed } from '../../../tools/lessons/puzzle.ts';
+import { effectLines, helpLines, positionLines } from '../../../tools/lessons/puzzle-text.ts';
+import { RunText } from '../../../tools/lessons/run-text.ts';
+import { InvalidScenario, scenarioOf } from '../../../tools/lessons/witness.ts';
+import { columnsOf, print } from '../../output/terminal.ts';
 
 interface LessonOrigin {
   /** The protocol that the lesson's scenarios load from a file. */

@@ -2,8 +2,8 @@
  * A cause is one line that tells a failure apart from other failures: what ended the program, its message, and its top
  * frame. It omits whatever differs between seeds that meet the same bug.
  */
-import { withoutSecretAtEnd } from './secrets.js';
-import { withoutNumbers } from './without-numbers.js';
+import { withoutSecretAtEnd } from './secrets.ts';
+import { withoutNumbers } from './without-numbers.ts';
 
 const MESSAGE_CHARACTERS = 160;
 /** The frames of runtimes that raise an error on behalf of their caller. */

@@ -1,5 +1,5 @@
-import { visible } from './display.js';
-import { INLINE_FILE } from './names.js';
+import { visible } from './display.ts';
+import { INLINE_FILE } from './names.ts';
 
 /** The arguments that select a scenario on the command line. */
 export interface ReplayTarget {

@@ -1,5 +1,5 @@
 // Reports shorten long texts, which can leave a part of a secret beside an ellipsis, in any spelling.
-import { asWritten, type Reading, unescaped } from './unescaped.js';
+import { asWritten, type Reading, unescaped } from './unescaped.ts';
 
 /** The errors of `JSON.parse` and Node put the dots outside the quotation marks, which a report may escape. */
 const QUOTE = String.raw`(?:\\{0,7}(?:["']|&quot;|&apos;|&#39;))`;

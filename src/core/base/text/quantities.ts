@@ -1,6 +1,6 @@
 // The only place that turns a quantity into text for people. `written-durations.ts` has the syntax of scenarios.
 
-import { printable } from './display.js';
+import { printable } from './display.ts';
 
 /** A metric's unit. If the unit is `ms`, samples are integer microseconds but statistics are in milliseconds. */
 export type Unit = 'ms' | 'share' | 'count' | '1/s';

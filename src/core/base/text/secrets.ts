@@ -1,9 +1,9 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
-import { type Anchored, AnchorIndex } from './anchors.js';
-import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.js';
-import { type Key, keysIn, ShortenedKeys } from './shortened-keys.js';
-import { ENTITY, spellingsOf } from './spellings.js';
-import { withoutNumbers } from './without-numbers.js';
+import { type Anchored, AnchorIndex } from './anchors.ts';
+import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.ts';
+import { type Key, keysIn, ShortenedKeys } from './shortened-keys.ts';
+import { ENTITY, spellingsOf } from './spellings.ts';
+import { withoutNumbers } from './without-numbers.ts';
 
 /** A value that outputs show as `${name}`. */
 export interface Secret {

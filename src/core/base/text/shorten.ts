@@ -1,4 +1,4 @@
-import { withCommas } from './quantities.js';
+import { withCommas } from './quantities.ts';
 
 /** The number of leading characters to keep when showing the middle of a string. */
 const BEGINNING = 8;

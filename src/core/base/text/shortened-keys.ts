@@ -1,5 +1,5 @@
 // A program may shorten a key, or drop its prefix. Nothing marks such a cut, so the piece is recognised by itself.
-import { type Anchored, AnchorIndex } from './anchors.js';
+import { type Anchored, AnchorIndex } from './anchors.ts';
 
 /** Longer than the prefixes that many keys share, such as `sk_test_` and `github_pat_`. */
 const SHORTEST_PIECE = 16;

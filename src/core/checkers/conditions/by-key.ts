@@ -1,10 +1,10 @@
-import { plural } from '../../base/text/quantities.js';
-import { valueText } from '../../models/exact-json.js';
-import type { Model } from '../../models/model.js';
-import type { History } from '../../workloads/history.js';
-import { type Condition, type ConditionOptions, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, operationsByKey } from './operations.js';
-import { type Kind, kindOf } from './versions.js';
+import { plural } from '../../base/text/quantities.ts';
+import { valueText } from '../../models/exact-json.ts';
+import type { Model } from '../../models/model.ts';
+import type { History } from '../../workloads/history.ts';
+import { type Condition, type ConditionOptions, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, operationsByKey } from './operations.ts';
+import { type Kind, kindOf } from './versions.ts';
 
 /** The result of checking a condition on one key. */
 export interface KeyFinding {

@@ -1,5 +1,5 @@
-import type { Model } from '../../models/model.js';
-import type { History } from '../../workloads/history.js';
+import type { Model } from '../../models/model.ts';
+import type { History } from '../../workloads/history.ts';
 
 /** The result of checking a condition on a history. */
 export interface ConditionResult {

@@ -1,9 +1,9 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { isRecord } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import { momentOf } from '../../workloads/history.js';
-import { type Condition, fails, passes, undecided } from './condition.js';
-import { operationsOf } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { isRecord } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import { momentOf } from '../../workloads/history.ts';
+import { type Condition, fails, passes, undecided } from './condition.ts';
+import { operationsOf } from './operations.ts';
 
 /** Checks that the total balance is constant. The check needs neither the initial balances nor the transfers. */
 export const constantTotal: Condition = {

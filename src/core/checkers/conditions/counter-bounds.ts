@@ -1,8 +1,8 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { valueText } from '../../models/exact-json.js';
-import { type History, type HistoryEvent, momentOf } from '../../workloads/history.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { valueText } from '../../models/exact-json.ts';
+import { type History, type HistoryEvent, momentOf } from '../../workloads/history.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.ts';
 
 /**
  * The result of a read must lie between two bounds: the sum of the increments that had definitely taken effect at its

@@ -1,8 +1,8 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { echoModel } from '../../models/echo.js';
-import { canonicalText, isRecord } from '../../models/json.js';
-import { type Condition, fails, passes, undecided } from './condition.js';
-import { operationsOf } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { echoModel } from '../../models/echo.ts';
+import { canonicalText, isRecord } from '../../models/json.ts';
+import { type Condition, fails, passes, undecided } from './condition.ts';
+import { operationsOf } from './operations.ts';
 
 export const echoes: Condition = {
   name: 'echoes',

@@ -1,12 +1,12 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { plural } from '../../base/text/quantities.js';
-import { canonicalText } from '../../models/json.js';
-import type { Model } from '../../models/model.js';
-import { type History, momentOf } from '../../workloads/history.js';
-import { isKnownRead, type KnownRead, say } from './by-key.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, ofKey, operationsByKey } from './operations.js';
-import { kindOf, missingFrom, writtenBy } from './versions.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { plural } from '../../base/text/quantities.ts';
+import { canonicalText } from '../../models/json.ts';
+import type { Model } from '../../models/model.ts';
+import { type History, momentOf } from '../../workloads/history.ts';
+import { isKnownRead, type KnownRead, say } from './by-key.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, ofKey, operationsByKey } from './operations.ts';
+import { kindOf, missingFrom, writtenBy } from './versions.ts';
 
 /**
  * A key is quiescent once its last write has ended, even with an unknown outcome (`info`). Reads of a quiescent key may

@@ -1,10 +1,10 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { canonicalText } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import { type History, momentOf } from '../../workloads/history.js';
-import { say } from './by-key.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { canonicalText } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import { type History, momentOf } from '../../workloads/history.ts';
+import { say } from './by-key.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.ts';
 
 /**
  * Tracks every value in a queue, regardless of order. A value is lost if it was enqueued but never dequeued, and the

@@ -1,9 +1,9 @@
-import { canonicalText, isArray } from '../../models/json.js';
-import type { Json, Model } from '../../models/model.js';
-import { builtIn } from '../../models/origin.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type KafkaStep, kafkaSteps } from './kafka-steps.js';
-import { type ClientOperation, operationsOf } from './operations.js';
+import { canonicalText, isArray } from '../../models/json.ts';
+import type { Json, Model } from '../../models/model.ts';
+import { builtIn } from '../../models/origin.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type KafkaStep, kafkaSteps } from './kafka-steps.ts';
+import { type ClientOperation, operationsOf } from './operations.ts';
 
 const names = [
   ...['send', 'poll', 'txn', 'assign', 'subscribe', 'crash', 'debug-topic-partitions'],

@@ -1,6 +1,6 @@
-import { isArray, isRecord } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import type { ClientOperation } from './operations.js';
+import { isArray, isRecord } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import type { ClientOperation } from './operations.ts';
 
 /** A send operation, or the part of a poll operation that concerns one key. */
 export type KafkaStep =

@@ -1,9 +1,9 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { canonicalText, isArray } from '../../models/json.js';
-import { type History, momentOf } from '../../workloads/history.js';
-import { checkKeys, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.js';
-import type { Condition } from './condition.js';
-import { type ClientOperation, ofKey } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { canonicalText, isArray } from '../../models/json.ts';
+import { type History, momentOf } from '../../workloads/history.ts';
+import { checkKeys, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.ts';
+import type { Condition } from './condition.ts';
+import { type ClientOperation, ofKey } from './operations.ts';
 
 /**
  * A read that contains one of a process's writes must also contain that process's earlier writes. In a log, the writes

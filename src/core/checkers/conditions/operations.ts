@@ -1,10 +1,10 @@
-import { isArray } from '../../models/json.js';
-import type { Json, Model } from '../../models/model.js';
-import { isBuiltIn } from '../../models/origin.js';
-import type { History } from '../../workloads/history.js';
-import { readingOf, refuseUnknown } from '../linearizability/object-history.js';
-import { pairOperations } from '../linearizability/pairing.js';
-import type { ConditionOptions } from './condition.js';
+import { isArray } from '../../models/json.ts';
+import type { Json, Model } from '../../models/model.ts';
+import { isBuiltIn } from '../../models/origin.ts';
+import type { History } from '../../workloads/history.ts';
+import { readingOf, refuseUnknown } from '../linearizability/object-history.ts';
+import { pairOperations } from '../linearizability/pairing.ts';
+import type { ConditionOptions } from './condition.ts';
 
 /** An operation that took effect or may have taken effect. */
 export interface ClientOperation {

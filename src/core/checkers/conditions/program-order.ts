@@ -1,10 +1,10 @@
-import type { Json, Model } from '../../models/model.js';
-import { scramble } from '../linearizability/hash-json.js';
-import { type Kind, Kinds } from '../linearizability/kinds.js';
-import { Visited } from '../linearizability/search/visited.js';
-import { zobristKeys } from '../linearizability/search/zobrist.js';
-import { ILLEGAL, Transitions } from '../linearizability/transitions.js';
-import type { ClientOperation } from './operations.js';
+import type { Json, Model } from '../../models/model.ts';
+import { scramble } from '../linearizability/hash-json.ts';
+import { type Kind, Kinds } from '../linearizability/kinds.ts';
+import { Visited } from '../linearizability/search/visited.ts';
+import { zobristKeys } from '../linearizability/search/zobrist.ts';
+import { ILLEGAL, Transitions } from '../linearizability/transitions.ts';
+import type { ClientOperation } from './operations.ts';
 
 /** The approximate memory limit of the search, in bytes. */
 const MEMORY = 160 * 2 ** 20;

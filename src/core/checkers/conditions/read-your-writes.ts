@@ -1,10 +1,10 @@
-import { whoIs } from '../../base/text/process-names.js';
-import type { Model } from '../../models/model.js';
-import { type History, momentOf } from '../../workloads/history.js';
-import { checkReads, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.js';
-import type { Condition } from './condition.js';
-import { type ClientOperation, ofKey } from './operations.js';
-import { isOlder, missingFrom, ReadVersions, refuseWithoutReads } from './versions.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import type { Model } from '../../models/model.ts';
+import { type History, momentOf } from '../../workloads/history.ts';
+import { checkReads, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.ts';
+import type { Condition } from './condition.ts';
+import { type ClientOperation, ofKey } from './operations.ts';
+import { isOlder, missingFrom, ReadVersions, refuseWithoutReads } from './versions.ts';
 
 /**
  * For registers, once a process has written, it must not read the initial value or one of its own earlier writes. For

@@ -1,16 +1,16 @@
-import type { Condition } from './condition.js';
-import { constantTotal } from './constant-total.js';
-import { counterBounds } from './counter-bounds.js';
-import { echoes } from './echoes.js';
-import { eventualConvergence } from './eventual-convergence.js';
-import { everyElement } from './every-element.js';
-import { kafkaOffsets } from './kafka-offsets.js';
-import { monotonicReads } from './monotonic-reads.js';
-import { monotonicWrites } from './monotonic-writes.js';
-import { readYourWrites } from './read-your-writes.js';
-import { sequential } from './sequential.js';
-import { setFull } from './set-full.js';
-import { uniqueIds } from './unique-ids.js';
+import type { Condition } from './condition.ts';
+import { constantTotal } from './constant-total.ts';
+import { counterBounds } from './counter-bounds.ts';
+import { echoes } from './echoes.ts';
+import { eventualConvergence } from './eventual-convergence.ts';
+import { everyElement } from './every-element.ts';
+import { kafkaOffsets } from './kafka-offsets.ts';
+import { monotonicReads } from './monotonic-reads.ts';
+import { monotonicWrites } from './monotonic-writes.ts';
+import { readYourWrites } from './read-your-writes.ts';
+import { sequential } from './sequential.ts';
+import { setFull } from './set-full.ts';
+import { uniqueIds } from './unique-ids.ts';
 
 /** The conditions other than linearizability, from strongest to weakest. */
 export const conditions: readonly Condition[] = [

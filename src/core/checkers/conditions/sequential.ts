@@ -1,11 +1,11 @@
-import { whoIs } from '../../base/text/process-names.js';
-import type { History } from '../../workloads/history.js';
-import { checkLinearizability, passesControl } from '../linearizability/check.js';
-import { confirmedSearch } from '../linearizability/user-models/confirmed-search.js';
-import { say } from './by-key.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, ofKey, operationsOf } from './operations.js';
-import { ProgramOrderSearch } from './program-order.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import type { History } from '../../workloads/history.ts';
+import { checkLinearizability, passesControl } from '../linearizability/check.ts';
+import { confirmedSearch } from '../linearizability/user-models/confirmed-search.ts';
+import { say } from './by-key.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, ofKey, operationsOf } from './operations.ts';
+import { ProgramOrderSearch } from './program-order.ts';
 
 const DEFAULT_BUDGET = 20_000_000;
 

@@ -1,10 +1,10 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { valueText } from '../../models/exact-json.js';
-import { canonicalText, isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import { type History, momentOf } from '../../workloads/history.js';
-import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { valueText } from '../../models/exact-json.ts';
+import { canonicalText, isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import { type History, momentOf } from '../../workloads/history.ts';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, ofKey, operationsByKey, withInitialUpdates } from './operations.ts';
 
 /**
  * Tracks every element of a set. An element is known to be present once its addition is acknowledged or a read returns

@@ -1,8 +1,8 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { canonicalText } from '../../models/json.js';
-import { uniqueIdsModel } from '../../models/unique-ids.js';
-import { type Condition, fails, passes, undecided } from './condition.js';
-import { type ClientOperation, operationsOf } from './operations.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { canonicalText } from '../../models/json.ts';
+import { uniqueIdsModel } from '../../models/unique-ids.ts';
+import { type Condition, fails, passes, undecided } from './condition.ts';
+import { type ClientOperation, operationsOf } from './operations.ts';
 
 export const uniqueIds: Condition = {
   name: 'unique-ids',

@@ -1,6 +1,6 @@
-import { canonicalText, isArray } from '../../models/json.js';
-import type { Json, Model } from '../../models/model.js';
-import type { ClientOperation } from './operations.js';
+import { canonicalText, isArray } from '../../models/json.ts';
+import type { Json, Model } from '../../models/model.ts';
+import type { ClientOperation } from './operations.ts';
 
 /** One value that a register held. */
 export interface Version {

@@ -1,7 +1,7 @@
-import { equalJson } from '../../models/json.js';
-import type { Effect, Json, Model } from '../../models/model.js';
-import { type History, type HistoryEvent, SEQUENCES } from '../../workloads/history.js';
-import { readingOf, refuseUnknown } from './object-history.js';
+import { equalJson } from '../../models/json.ts';
+import type { Effect, Json, Model } from '../../models/model.ts';
+import { type History, type HistoryEvent, SEQUENCES } from '../../workloads/history.ts';
+import { readingOf, refuseUnknown } from './object-history.ts';
 
 /**
  * Sentinel values that replace an operation's completion index if its outcome is unknown or if it has already been

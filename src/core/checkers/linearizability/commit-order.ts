@@ -1,8 +1,8 @@
-import type { Model } from '../../models/model.js';
-import type { Hears, Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import { SEQUENCES } from '../../workloads/history.js';
+import type { Model } from '../../models/model.ts';
+import type { Hears, Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { NodeId } from '../../sim/message.ts';
+import { SEQUENCES } from '../../workloads/history.ts';
 
 interface Begun {
   readonly transaction: string;

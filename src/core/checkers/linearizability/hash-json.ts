@@ -1,5 +1,5 @@
-import { asJson, isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
+import { asJson, isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
 
 /** Returns a 32-bit hash of a JSON value, ignoring the order of object keys. */
 export function hashJson(value: Json): number {

@@ -1,10 +1,10 @@
-export { checkLinearizability } from './check.js';
-export { failedWriteOf } from './explanation/failed-write.js';
-export { MalformedHistory } from './malformed.js';
+export { checkLinearizability } from './check.ts';
+export { failedWriteOf } from './explanation/failed-write.ts';
+export { MalformedHistory } from './malformed.ts';
 export type {
   LinearizabilityOptions,
   LinearizabilityResult,
   LinearizabilityViolation,
   Standing,
   Witness,
-} from './result.js';
+} from './result.ts';

@@ -1,6 +1,6 @@
-import { equalJson, isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import { hashJson } from './hash-json.js';
+import { equalJson, isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import { hashJson } from './hash-json.ts';
 
 /**
  * An upper bound on the number of interned values. The bound allows two IDs to be packed into one number without losing

@@ -1,8 +1,8 @@
-import { equalJson } from '../../models/json.js';
-import type { Effect, Json, Model, Operation } from '../../models/model.js';
-import { ignoresKeys, isBuiltIn } from '../../models/origin.js';
-import { exactHash } from './user-models/exact-hash.js';
-import { ValueNumbers } from './value-numbers.js';
+import { equalJson } from '../../models/json.ts';
+import type { Effect, Json, Model, Operation } from '../../models/model.ts';
+import { ignoresKeys, isBuiltIn } from '../../models/origin.ts';
+import { exactHash } from './user-models/exact-hash.ts';
+import { ValueNumbers } from './value-numbers.ts';
 
 /** The recorded outcome of an operation. The operation is legal only in states that produce this outcome. */
 export type Expectation =

@@ -1,11 +1,11 @@
-import { valueText } from '../../models/exact-json.js';
-import type { Json, Model } from '../../models/model.js';
-import type { History, HistoryEvent } from '../../workloads/history.js';
-import { Kinds } from './kinds.js';
-import { MalformedHistory } from './malformed.js';
-import { type Pairing, pairOperations } from './pairing.js';
-import type { LinearizabilityOptions } from './result.js';
-import { WordBlock } from './search/word-block.js';
+import { valueText } from '../../models/exact-json.ts';
+import type { Json, Model } from '../../models/model.ts';
+import type { History, HistoryEvent } from '../../workloads/history.ts';
+import { Kinds } from './kinds.ts';
+import { MalformedHistory } from './malformed.ts';
+import { type Pairing, pairOperations } from './pairing.ts';
+import type { LinearizabilityOptions } from './result.ts';
+import { WordBlock } from './search/word-block.ts';
 
 /** The sentinel for a missing operation. */
 export const NOTHING = -1;

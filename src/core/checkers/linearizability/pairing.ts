@@ -1,6 +1,6 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { type History, type HistoryEvent, placeOfEvent } from '../../workloads/history.js';
-import { MalformedHistory } from './malformed.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { type History, type HistoryEvent, placeOfEvent } from '../../workloads/history.ts';
+import { MalformedHistory } from './malformed.ts';
 
 /** The matched calls and returns of a history. Operations are numbered in invocation order. */
 export interface Pairing {

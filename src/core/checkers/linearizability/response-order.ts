@@ -1,9 +1,9 @@
-import type { Reply } from '../../models/client.js';
-import type { Model } from '../../models/model.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Message, NodeId } from '../../sim/message.js';
-import { SEQUENCES } from '../../workloads/history.js';
+import type { Reply } from '../../models/client.ts';
+import type { Model } from '../../models/model.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Message, NodeId } from '../../sim/message.ts';
+import { SEQUENCES } from '../../workloads/history.ts';
 
 /**
  * The updates in the order in which servers first acknowledged them. It includes those whose responses were lost, and a

@@ -1,5 +1,5 @@
-import type { Json } from '../../models/model.js';
-import type { HistoryEvent } from '../../workloads/history.js';
+import type { Json } from '../../models/model.ts';
+import type { HistoryEvent } from '../../workloads/history.ts';
 
 export interface LinearizabilityOptions {
   /**

@@ -1,9 +1,9 @@
-import { hasNoOrder } from './explanation/has-no-order.js';
-import type { ObjectHistory } from './object-history.js';
-import { DepthFirst } from './search/depth-first.js';
-import { STATES_KEPT } from './search/search.js';
-import { SearchPortfolio } from './search/search-portfolio.js';
-import { ILLEGAL, type Transitions } from './transitions.js';
+import { hasNoOrder } from './explanation/has-no-order.ts';
+import type { ObjectHistory } from './object-history.ts';
+import { DepthFirst } from './search/depth-first.ts';
+import { STATES_KEPT } from './search/search.ts';
+import { SearchPortfolio } from './search/search-portfolio.ts';
+import { ILLEGAL, type Transitions } from './transitions.ts';
 
 /**
  * The step budget for finding the first linearization. The budget grows with the length of the history, so that a long

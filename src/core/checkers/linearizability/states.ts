@@ -1,4 +1,4 @@
-import type { Json } from '../../models/model.js';
+import type { Json } from '../../models/model.ts';
 
 /** The result of `step` if an operation's outcome is impossible in a state. */
 export const ILLEGAL = -1;

@@ -1,9 +1,9 @@
-import type { FirstInFirstOut, Json, Model } from '../../models/model.js';
-import { collectionStates } from './collections/index.js';
-import { Interner } from './interner.js';
-import { isOutcomeOf, type Kind } from './kinds.js';
-import { readableStates } from './search/readable.js';
-import { ILLEGAL, type States } from './states.js';
+import type { FirstInFirstOut, Json, Model } from '../../models/model.ts';
+import { collectionStates } from './collections/index.ts';
+import { Interner } from './interner.ts';
+import { isOutcomeOf, type Kind } from './kinds.ts';
+import { readableStates } from './search/readable.ts';
+import { ILLEGAL, type States } from './states.ts';
 
 export { ILLEGAL };
 

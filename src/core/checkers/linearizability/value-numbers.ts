@@ -1,5 +1,5 @@
-import type { Json } from '../../models/model.js';
-import { Interner } from './interner.js';
+import type { Json } from '../../models/model.ts';
+import { Interner } from './interner.ts';
 
 /** Non-negative integers below this limit are encoded directly. */
 const SMALL = 2 ** 30;

@@ -1,7 +1,7 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty, LivenessSubject } from './property.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessProperty, LivenessSubject } from './property.ts';
 
 /**
  * Checks that every running node has learned the decision (reported a commit) in its current incarnation by the end of

@@ -1,8 +1,8 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { AppliedIndexes, type Lag } from '../../workloads/reported/applied-indexes.js';
-import { wellConnected } from './in-touch.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { AppliedIndexes, type Lag } from '../../workloads/reported/applied-indexes.ts';
+import { wellConnected } from './in-touch.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
 
 /** Checks that every replica of a program applies what one of them had applied when the window began. */
 export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor {

@@ -1,11 +1,11 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
-import type { World } from '../../sim/world.js';
-import { wellConnected } from './in-touch.js';
-import { incompleteView } from './incomplete-view.js';
-import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessContext, LivenessProperty } from './property.js';
-import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { ReplicatedLogs } from '../../sim/replicated-logs.ts';
+import type { World } from '../../sim/world.ts';
+import { wellConnected } from './in-touch.ts';
+import { incompleteView } from './incomplete-view.ts';
+import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessContext, LivenessProperty } from './property.ts';
+import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.ts';
 
 function replicasUp(world: World): readonly NodeId[] {
   const replicas = world.membersAndLearners;

@@ -1,10 +1,10 @@
-import { instant } from '../../base/text/quantities.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { areInTouch } from './in-touch.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessContext, LivenessProperty, LivenessSubject } from './property.js';
-import { type Suspicion, SuspicionWatch, whyNoSuspicions } from './suspicions.js';
+import { instant } from '../../base/text/quantities.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { areInTouch } from './in-touch.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessContext, LivenessProperty, LivenessSubject } from './property.ts';
+import { type Suspicion, SuspicionWatch, whyNoSuspicions } from './suspicions.ts';
 
 /**
  * Checks that there is a time after which no live node suspects another live node (Chandra & Toueg 1996, section 2.2).

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** Returns true if neither direction of the link between two nodes is blocked. */
 export function areInTouch(world: World, one: NodeId, other: NodeId): boolean {

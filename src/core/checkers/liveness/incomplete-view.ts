@@ -1,6 +1,6 @@
-import { wellConnected } from './in-touch.js';
-import type { Late } from './monitor.js';
-import type { LivenessContext } from './property.js';
+import { wellConnected } from './in-touch.ts';
+import type { Late } from './monitor.ts';
+import type { LivenessContext } from './property.ts';
 
 /** @internal A replica can have every committed entry and still be outside the view, where it protects nothing. */
 export function incompleteView({ remaining: world, protocol, replicas, copies }: LivenessContext): Late | null {

@@ -1,6 +1,6 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Moment, ViolationTopics } from '../property.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Moment, ViolationTopics } from '../property.ts';
 
 /** An interval of a run within which a liveness property must be satisfied. */
 export interface Window {

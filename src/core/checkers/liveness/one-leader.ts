@@ -1,8 +1,8 @@
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty } from './property.js';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessProperty } from './property.ts';
 
 /** Checks that exactly one running node is leader from some point in the window until its end. */
 export class OneLeader implements LivenessMonitor {

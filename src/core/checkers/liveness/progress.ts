@@ -1,14 +1,14 @@
-import { instant } from '../../base/text/quantities.js';
-import { isUpdate } from '../../models/model.js';
-import type { DropReason } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import { notChecked } from './not-checked.js';
-import { leaderNames } from './one-leader.js';
-import type { LivenessContext, LivenessProperty } from './property.js';
-import { KINDS, type Request, type Wait, Waits } from './waits.js';
+import { instant } from '../../base/text/quantities.ts';
+import { isUpdate } from '../../models/model.ts';
+import type { DropReason } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import { notChecked } from './not-checked.ts';
+import { leaderNames } from './one-leader.ts';
+import type { LivenessContext, LivenessProperty } from './property.ts';
+import { KINDS, type Request, type Wait, Waits } from './waits.ts';
 
 /**
  * Checks that each request that is in flight during a window gets a response within the limit. The limit counts from the

@@ -1,9 +1,9 @@
-import type { Model } from '../../models/model.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
-import type { Status, World } from '../../sim/world.js';
-import type { LivenessMonitor } from './monitor.js';
-import type { View } from './view.js';
+import type { Model } from '../../models/model.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { ReplicatedLogs } from '../../sim/replicated-logs.ts';
+import type { Status, World } from '../../sim/world.ts';
+import type { LivenessMonitor } from './monitor.ts';
+import type { View } from './view.ts';
 
 /** The context that a liveness property receives for one run. */
 export interface LivenessContext {

@@ -1,16 +1,16 @@
-import { instant } from '../../base/text/quantities.js';
-import { valueText } from '../../models/exact-json.js';
-import { equalJson } from '../../models/json.js';
-import type { Json, Model } from '../../models/model.js';
-import type { LateResponse } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { ofKey } from '../conditions/operations.js';
-import type { Moment } from '../property.js';
-import { boundsOfSum } from '../sums.js';
-import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty } from './property.js';
+import { instant } from '../../base/text/quantities.ts';
+import { valueText } from '../../models/exact-json.ts';
+import { equalJson } from '../../models/json.ts';
+import type { Json, Model } from '../../models/model.ts';
+import type { LateResponse } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { ofKey } from '../conditions/operations.ts';
+import type { Moment } from '../property.ts';
+import { boundsOfSum } from '../sums.ts';
+import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessProperty } from './property.ts';
 
 /**
  * The minimum number of consecutive refused reads that counts as a violation. Fewer refusals may be caused by conflicts

@@ -1,15 +1,15 @@
-import { areMet, builtIn } from '../property.js';
-import { allDecided } from './all-decided.js';
-import { converged } from './converged.js';
-import { eventualStrongAccuracy } from './eventual-strong-accuracy.js';
-import { membersChanged } from './members-changed.js';
-import { oneLeader } from './one-leader.js';
-import { progress } from './progress.js';
-import type { LivenessProperty } from './property.js';
-import { readsConverge } from './reads-converge.js';
-import { someDecided } from './some-decided.js';
-import { strongCompleteness } from './strong-completeness.js';
-import { transactionsDecided } from './transactions-decided.js';
+import { areMet, builtIn } from '../property.ts';
+import { allDecided } from './all-decided.ts';
+import { converged } from './converged.ts';
+import { eventualStrongAccuracy } from './eventual-strong-accuracy.ts';
+import { membersChanged } from './members-changed.ts';
+import { oneLeader } from './one-leader.ts';
+import { progress } from './progress.ts';
+import type { LivenessProperty } from './property.ts';
+import { readsConverge } from './reads-converge.ts';
+import { someDecided } from './some-decided.ts';
+import { strongCompleteness } from './strong-completeness.ts';
+import { transactionsDecided } from './transactions-decided.ts';
 
 /** The protocol-independent liveness properties, in display order. */
 export const livenessProperties: readonly LivenessProperty[] = builtIn([

@@ -1,7 +1,7 @@
-import { ReportedDetectors } from '../../workloads/reported/detectors.js';
-import type { LivenessMonitor } from './monitor.js';
-import type { LivenessContext, LivenessProperty } from './property.js';
-import type { SuspicionWatch } from './suspicions.js';
+import { ReportedDetectors } from '../../workloads/reported/detectors.ts';
+import type { LivenessMonitor } from './monitor.ts';
+import type { LivenessContext, LivenessProperty } from './property.ts';
+import type { SuspicionWatch } from './suspicions.ts';
 
 /** Applies a property of failure detectors to the programs that turn out to be detectors. */
 export function amongDetectors(

@@ -1,4 +1,4 @@
-import { haveEqualParts } from '../../base/collections/equality.js';
+import { haveEqualParts } from '../../base/collections/equality.ts';
 
 /** A failure of the user's `convergesOn`. Reports show only the message, because the current event is not the cause. */
 export class ConvergesOnError extends Error {}

@@ -1,8 +1,8 @@
-import { instant } from '../../base/text/quantities.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty } from './property.js';
+import { instant } from '../../base/text/quantities.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessProperty } from './property.ts';
 
 interface Step {
   readonly group?: string;

@@ -1,8 +1,8 @@
-import { instant } from '../../base/text/quantities.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty } from './property.js';
-import { SuspicionWatch, whyNoSuspicions } from './suspicions.js';
+import { instant } from '../../base/text/quantities.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.ts';
+import type { LivenessProperty } from './property.ts';
+import { SuspicionWatch, whyNoSuspicions } from './suspicions.ts';
 
 const WHOLE_WINDOW = "throughout a time window (a crash ends at settle unless it has 'for: forever')";
 const NO_CRASH = `no node was down ${WHOLE_WINDOW}`;

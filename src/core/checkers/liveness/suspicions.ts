@@ -1,8 +1,8 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { LivenessSubject } from './property.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { LivenessSubject } from './property.ts';
 
 /** Records that one node suspects another node of having failed, and when the suspicion began. */
 export interface Suspicion {

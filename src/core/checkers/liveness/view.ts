@@ -1,4 +1,4 @@
-import type { NodeId } from '../../sim/message.js';
+import type { NodeId } from '../../sim/message.ts';
 
 /** The replicas that a view service has put to work. */
 export interface View {

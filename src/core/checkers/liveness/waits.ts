@@ -1,5 +1,5 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Window } from './monitor.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Window } from './monitor.ts';
 
 /** A quick read says nothing about a write, so a client waits for each kind separately. `mayStop` waives the third. */
 export const KINDS = ['read', 'update', 'waived'] as const;

@@ -1,14 +1,14 @@
-import { whoIs } from '../../base/text/process-names.js';
-import { instant } from '../../base/text/quantities.js';
-import { valueText } from '../../models/exact-json.js';
-import type { CycleEdge } from './cycles.js';
-import { PROCESS, REALTIME, RW, RW_IN_SESSION, RW_IN_TIME, WR, WW, WW_IN_SESSION, WW_UNSURE } from './digraph.js';
-import { DIVERGENT, INITIAL, UNKNOWN } from './list-orders.js';
-import { committedOf } from './outcomes.js';
-import type { ExplainedEdge, ExplainedTransaction } from './result.js';
-import { sessionOrdersOf } from './session-orders.js';
-import { type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import { whoIs } from '../../base/text/process-names.ts';
+import { instant } from '../../base/text/quantities.ts';
+import { valueText } from '../../models/exact-json.ts';
+import type { CycleEdge } from './cycles.ts';
+import { PROCESS, REALTIME, RW, RW_IN_SESSION, RW_IN_TIME, WR, WW, WW_IN_SESSION, WW_UNSURE } from './digraph.ts';
+import { DIVERGENT, INITIAL, UNKNOWN } from './list-orders.ts';
+import { committedOf } from './outcomes.ts';
+import type { ExplainedEdge, ExplainedTransaction } from './result.ts';
+import { sessionOrdersOf } from './session-orders.ts';
+import { type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 const outcomes = ['open', 'ok', 'fail', 'info'] as const;
 

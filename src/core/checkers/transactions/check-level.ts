@@ -1,5 +1,5 @@
-import { type Level, refutes, type SessionLevel } from './levels.js';
-import type { TransactionsResult } from './result.js';
+import { type Level, refutes, type SessionLevel } from './levels.ts';
+import type { TransactionsResult } from './result.ts';
 
 /**
  * The verdict for one isolation level. The verdict is `inconclusive` if nothing in the history could have violated the

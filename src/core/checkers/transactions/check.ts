@@ -1,17 +1,17 @@
-import { AnomalyExplainer } from './anomaly-explainer.js';
-import { type NamedCycle, nameCycles } from './cycle-anomalies.js';
-import type { CycleEdge } from './cycles.js';
-import { DependencyGraph } from './dependency-graph.js';
-import { WW_UNSURE } from './digraph.js';
-import { type AnomalyName, anomalyNamed, type Level, levels, strongestOf } from './levels.js';
-import { ListDependencies } from './list-dependencies.js';
-import { findLostUpdates } from './lost-updates.js';
-import { committedOf } from './outcomes.js';
-import { RegisterDependencies } from './register-dependencies.js';
-import type { Anomaly, TransactionCounts, TransactionsResult } from './result.js';
-import { findSingleReads, type ReadAnomaly } from './single-reads.js';
-import { addProcessOrder, addRealtimeOrder } from './time-orders.js';
-import { FAIL, INFO, OK, OPEN, type TransactionLog } from './transaction-log.js';
+import { AnomalyExplainer } from './anomaly-explainer.ts';
+import { type NamedCycle, nameCycles } from './cycle-anomalies.ts';
+import type { CycleEdge } from './cycles.ts';
+import { DependencyGraph } from './dependency-graph.ts';
+import { WW_UNSURE } from './digraph.ts';
+import { type AnomalyName, anomalyNamed, type Level, levels, strongestOf } from './levels.ts';
+import { ListDependencies } from './list-dependencies.ts';
+import { findLostUpdates } from './lost-updates.ts';
+import { committedOf } from './outcomes.ts';
+import { RegisterDependencies } from './register-dependencies.ts';
+import type { Anomaly, TransactionCounts, TransactionsResult } from './result.ts';
+import { findSingleReads, type ReadAnomaly } from './single-reads.ts';
+import { addProcessOrder, addRealtimeOrder } from './time-orders.ts';
+import { FAIL, INFO, OK, OPEN, type TransactionLog } from './transaction-log.ts';
 
 export interface CheckingOptions {
   /** The maximum number of edges to follow when searching for short cycles. The default is 50 million. */

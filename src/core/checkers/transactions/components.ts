@@ -1,4 +1,4 @@
-import type { Digraph } from './digraph.js';
+import type { Digraph } from './digraph.ts';
 
 /**
  * Returns the strongly connected components with more than one node, following only the given edge kinds (Tarjan 1972).

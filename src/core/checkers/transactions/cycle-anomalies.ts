@@ -1,6 +1,6 @@
-import { cyclicComponents } from './components.js';
-import { type CycleEdge, CycleSearch } from './cycles.js';
-import type { Link } from './dependency-graph.js';
+import { cyclicComponents } from './components.ts';
+import { type CycleEdge, CycleSearch } from './cycles.ts';
+import type { Link } from './dependency-graph.ts';
 import {
   ANTI_DEPENDENCIES,
   type Digraph,
@@ -15,9 +15,9 @@ import {
   WW_IN_SESSION,
   WW_UNSURE,
   withoutAdjacentAntiDependencies,
-} from './digraph.js';
-import type { AnomalyName, CycleName, Variant } from './levels.js';
-import type { LostUpdate } from './lost-updates.js';
+} from './digraph.ts';
+import type { AnomalyName, CycleName, Variant } from './levels.ts';
+import type { LostUpdate } from './lost-updates.ts';
 
 /** A cycle and the name of its anomaly. */
 export interface NamedCycle {

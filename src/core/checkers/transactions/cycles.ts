@@ -1,5 +1,5 @@
-import type { Digraph } from './digraph.js';
-import { NONE } from './versions.js';
+import type { Digraph } from './digraph.ts';
+import { NONE } from './versions.ts';
 
 /** One edge of a cycle, from a transaction to the next. */
 export interface CycleEdge {

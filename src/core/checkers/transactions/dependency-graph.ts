@@ -1,5 +1,5 @@
-import { type Digraph, digraphOf, Edges } from './digraph.js';
-import { NONE } from './versions.js';
+import { type Digraph, digraphOf, Edges } from './digraph.ts';
+import { NONE } from './versions.ts';
 
 /**
  * A transaction at one end of the edges that connect two groups of transactions, together with the read or version that

@@ -1,5 +1,5 @@
-import { Column } from '../../models/column.js';
-import { NONE } from './versions.js';
+import { Column } from '../../models/column.ts';
+import { NONE } from './versions.ts';
 
 /**
  * The edge kinds as bit flags: write-write, write-read and read-write dependencies, process order and real-time order.

@@ -1,4 +1,4 @@
-import type { TransactionModel } from './micro-operations.js';
+import type { TransactionModel } from './micro-operations.ts';
 
 /**
  * A step of a committed transaction, with its value encoded as integers (see ValueCodes). The content is null if a

@@ -1,9 +1,9 @@
-import type { DependencyGraph, Link } from './dependency-graph.js';
-import { RW, WR, WW, WW_UNSURE } from './digraph.js';
-import { DIVERGENT, UNKNOWN } from './list-orders.js';
-import { eachStep } from './outcomes.js';
-import { OK, READ, type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import type { DependencyGraph, Link } from './dependency-graph.ts';
+import { RW, WR, WW, WW_UNSURE } from './digraph.ts';
+import { DIVERGENT, UNKNOWN } from './list-orders.ts';
+import { eachStep } from './outcomes.ts';
+import { OK, READ, type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /**
  * Infers the dependencies of list-append transactions (Adya 1999, section 3.1; Kingsbury & Alvaro 2020, section 4.2).

@@ -1,4 +1,4 @@
-import type { Versions } from './versions.js';
+import type { Versions } from './versions.ts';
 
 /**
  * Sentinel values for a read that cannot be mapped to a written version. Such a read returned the initial value, an

@@ -1,7 +1,7 @@
-import type { Link } from './dependency-graph.js';
-import { DIVERGENT, UNKNOWN } from './list-orders.js';
-import { eachStep } from './outcomes.js';
-import { READ, type TransactionLog, WRITE } from './transaction-log.js';
+import type { Link } from './dependency-graph.ts';
+import { DIVERGENT, UNKNOWN } from './list-orders.ts';
+import { eachStep } from './outcomes.ts';
+import { READ, type TransactionLog, WRITE } from './transaction-log.ts';
 
 /**
  * Two committed transactions that read the same version of a key and then both wrote the key. Each transaction is

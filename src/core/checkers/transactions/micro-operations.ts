@@ -1,6 +1,6 @@
-import { valueText } from '../../models/exact-json.js';
-import { canonicalText, isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
+import { valueText } from '../../models/exact-json.ts';
+import { canonicalText, isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
 
 /** The supported data models for transactions. */
 export const transactionModels = ['list-append', 'rw-register'] as const;

@@ -1,5 +1,5 @@
-import { FAIL, OK, type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import { FAIL, OK, type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /**
  * Determines which transactions count as committed. These are the transactions that ended as `ok`, plus any with an

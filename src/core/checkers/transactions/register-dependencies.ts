@@ -1,11 +1,11 @@
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { DependencyGraph, Link } from './dependency-graph.js';
-import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.js';
-import { INITIAL, UNKNOWN } from './list-orders.js';
-import { eachStep } from './outcomes.js';
-import { type SessionOrder, sessionOrdersOf } from './session-orders.js';
-import { OK, READ, type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { DependencyGraph, Link } from './dependency-graph.ts';
+import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.ts';
+import { INITIAL, UNKNOWN } from './list-orders.ts';
+import { eachStep } from './outcomes.ts';
+import { type SessionOrder, sessionOrdersOf } from './session-orders.ts';
+import { OK, READ, type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /**
  * Infers the dependencies of read-write register transactions. The initial value precedes all other versions, and the

@@ -1,4 +1,4 @@
-import type { AnomalyName, Level } from './levels.js';
+import type { AnomalyName, Level } from './levels.ts';
 
 /** A transaction that is part of an anomaly. */
 export interface ExplainedTransaction {

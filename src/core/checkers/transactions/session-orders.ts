@@ -1,6 +1,6 @@
-import { INITIAL } from './list-orders.js';
-import { OK, READ, type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import { INITIAL } from './list-orders.ts';
+import { OK, READ, type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /** Two versions of a register that one process saw or wrote, in consecutive transactions on that key. */
 export interface SessionOrder {

@@ -1,9 +1,9 @@
-import type { AnomalyExplainer } from './anomaly-explainer.js';
-import { type AnomalyName, anomalyNamed, type Level, levels } from './levels.js';
-import { DIVERGENT } from './list-orders.js';
-import { eachStep } from './outcomes.js';
-import { FAIL, READ, REREAD, type TransactionLog, WRITE } from './transaction-log.js';
-import { NONE } from './versions.js';
+import type { AnomalyExplainer } from './anomaly-explainer.ts';
+import { type AnomalyName, anomalyNamed, type Level, levels } from './levels.ts';
+import { DIVERGENT } from './list-orders.ts';
+import { eachStep } from './outcomes.ts';
+import { FAIL, READ, REREAD, type TransactionLog, WRITE } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /**
  * An anomaly that is visible in the reads of one or two transactions. `transactions` lists them in the order T1, T2.

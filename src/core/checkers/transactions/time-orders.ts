@@ -1,7 +1,7 @@
-import type { DependencyGraph } from './dependency-graph.js';
-import { PROCESS, REALTIME } from './digraph.js';
-import { FAIL, type TransactionLog } from './transaction-log.js';
-import { NONE } from './versions.js';
+import type { DependencyGraph } from './dependency-graph.ts';
+import { PROCESS, REALTIME } from './digraph.ts';
+import { FAIL, type TransactionLog } from './transaction-log.ts';
+import { NONE } from './versions.ts';
 
 /** Adds an edge from each committed transaction to the next committed transaction of the same process. */
 export function addProcessOrder(log: TransactionLog, committed: Uint8Array, graph: DependencyGraph): void {

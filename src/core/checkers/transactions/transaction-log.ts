@@ -1,20 +1,20 @@
-import type { EventSink } from '../../histories/operation-events.js';
-import { Column } from '../../models/column.js';
-import { isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import type { HistoryEvent } from '../../workloads/history.js';
-import { type InternalFault, internalFaultOf, type KnownStep } from './internal.js';
-import { INITIAL, ListOrders, UNKNOWN } from './list-orders.js';
+import type { EventSink } from '../../histories/operation-events.ts';
+import { Column } from '../../models/column.ts';
+import { isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import type { HistoryEvent } from '../../workloads/history.ts';
+import { type InternalFault, internalFaultOf, type KnownStep } from './internal.ts';
+import { INITIAL, ListOrders, UNKNOWN } from './list-orders.ts';
 import {
   type MicroOperation,
   microOperationsOf,
   stepInWords,
   type TransactionModel,
   transactionModels,
-} from './micro-operations.js';
-import { OpenTransactions } from './open-transactions.js';
-import { ValueCodes } from './value-codes.js';
-import { NONE, Versions } from './versions.js';
+} from './micro-operations.ts';
+import { OpenTransactions } from './open-transactions.ts';
+import { ValueCodes } from './value-codes.ts';
+import { NONE, Versions } from './versions.ts';
 
 /** The outcomes of a transaction. `OPEN` is treated like `INFO`, because the outcome is unknown. */
 export const OPEN = 0;

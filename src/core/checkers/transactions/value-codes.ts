@@ -1,5 +1,5 @@
-import { canonicalText } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
+import { canonicalText } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
 
 /** Integers with a magnitude below this limit are encoded directly. */
 const SMALL = 2 ** 29;

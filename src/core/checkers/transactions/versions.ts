@@ -1,4 +1,4 @@
-import { Column } from '../../models/column.js';
+import { Column } from '../../models/column.ts';
 
 /** The sentinel for a missing transaction, read or position. */
 export const NONE = -1;

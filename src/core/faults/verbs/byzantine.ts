@@ -1,6 +1,6 @@
-import { SILENT } from '../../sim/byzantine.js';
-import { defineFault } from '../definition.js';
-import { block } from './cuts.js';
+import { SILENT } from '../../sim/byzantine.ts';
+import { defineFault } from '../definition.ts';
+import { block } from './cuts.ts';
 
 /** The Byzantine behaviours that an entry requests. */
 function liesOf(modifiers: Readonly<Record<string, unknown>>): readonly string[] {

@@ -1,5 +1,5 @@
-import { defineFault } from '../definition.js';
-import { recordsBefore } from '../episode.js';
+import { defineFault } from '../definition.ts';
+import { recordsBefore } from '../episode.ts';
 
 export const crash = defineFault({
   verb: 'crash',

@@ -1,10 +1,10 @@
-import type { NodeId } from '../../sim/message.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { defineFault } from '../definition.js';
-import type { FaultEntry, Target } from '../fault.js';
-import { basicShapes, type Pair } from '../groups.js';
-import { type Hit, hitBy } from '../hit.js';
-import { allNodes, regionsOf, resolveTarget, type TargetContext } from '../targets.js';
+import type { NodeId } from '../../sim/message.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { defineFault } from '../definition.ts';
+import type { FaultEntry, Target } from '../fault.ts';
+import { basicShapes, type Pair } from '../groups.ts';
+import { type Hit, hitBy } from '../hit.ts';
+import { allNodes, regionsOf, resolveTarget, type TargetContext } from '../targets.ts';
 
 /**
  * The definition shared by faults that cut links. Messages in flight are also dropped, because the link is checked

@@ -1,8 +1,8 @@
-import type { DeployedVersion } from '../../sim/process/deployed-version.js';
-import type { World } from '../../sim/world.js';
-import { defineFault, type NamedParts } from '../definition.js';
-import { nodeNamed } from '../targets.js';
-import { crash } from './crash.js';
+import type { DeployedVersion } from '../../sim/process/deployed-version.ts';
+import type { World } from '../../sim/world.ts';
+import { defineFault, type NamedParts } from '../definition.ts';
+import { nodeNamed } from '../targets.ts';
+import { crash } from './crash.ts';
 
 const USUAL_STEP_US = 1_000_000;
 

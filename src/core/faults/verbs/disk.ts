@@ -1,7 +1,7 @@
-import type { DiskTrouble } from '../../sim/hardware-faults.js';
-import { defineFault } from '../definition.js';
-import { crash } from './crash.js';
-import { pause } from './pause.js';
+import type { DiskTrouble } from '../../sim/hardware-faults.ts';
+import { defineFault } from '../definition.ts';
+import { crash } from './crash.ts';
+import { pause } from './pause.ts';
 
 /** The disk failures that persist for the duration of the fault. Slow disks are handled separately. */
 const troubles: readonly DiskTrouble[] = ['stall', 'fail-sync', 'lying-sync', 'full'];

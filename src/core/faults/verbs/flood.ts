@@ -1,5 +1,5 @@
-import { defineFault } from '../definition.js';
-import { hitBy } from '../hit.js';
+import { defineFault } from '../definition.ts';
+import { hitBy } from '../hit.ts';
 
 /** Sends extra requests at a constant rate on behalf of the first client, which ignores the responses. */
 export const flood = defineFault({

@@ -1,4 +1,4 @@
-import { defineFault } from '../definition.js';
+import { defineFault } from '../definition.ts';
 
 export const pause = defineFault({
   verb: 'pause',

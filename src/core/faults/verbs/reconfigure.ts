@@ -1,11 +1,11 @@
-import { isReflectedIn, type Reconfigure } from '../../sim/membership.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Draws } from '../../sim/random/draws.js';
-import type { Simulation } from '../../sim/simulation.js';
-import type { World } from '../../sim/world.js';
-import { defineFault } from '../definition.js';
-import { hitBy } from '../hit.js';
-import { currentLeader } from '../targets.js';
+import { isReflectedIn, type Reconfigure } from '../../sim/membership.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Draws } from '../../sim/random/draws.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import type { World } from '../../sim/world.ts';
+import { defineFault } from '../definition.ts';
+import { hitBy } from '../hit.ts';
+import { currentLeader } from '../targets.ts';
 
 /** How long the operator waits before checking the result and retrying. */
 export const RETRY_INTERVAL: Microseconds = 500_000;

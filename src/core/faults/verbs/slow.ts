@@ -1,5 +1,5 @@
-import { defineFault } from '../definition.js';
-import { pause } from './pause.js';
+import { defineFault } from '../definition.ts';
+import { pause } from './pause.ts';
 
 export const slow = defineFault({
   verb: 'slow',

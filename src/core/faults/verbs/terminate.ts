@@ -1,8 +1,8 @@
-import { asSeconds } from '../../base/text/written-durations.js';
-import { DEFAULT_GRACE_US } from '../../sim/process/termination.js';
-import { defineFault } from '../definition.js';
-import { recordsBefore } from '../episode.js';
-import { crash } from './crash.js';
+import { asSeconds } from '../../base/text/written-durations.ts';
+import { DEFAULT_GRACE_US } from '../../sim/process/termination.ts';
+import { defineFault } from '../definition.ts';
+import { recordsBefore } from '../episode.ts';
+import { crash } from './crash.ts';
 
 export const kill = defineFault({
   verb: 'kill',

@@ -1,7 +1,7 @@
-import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
-import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition } from '../metric.js';
-import { clipped, type Period, totalOf } from '../timeline/periods.js';
-import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.js';
+import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.ts';
+import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition } from '../metric.ts';
+import { clipped, type Period, totalOf } from '../timeline/periods.ts';
+import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.ts';
 
 export const ABORTS = 'abort-rate';
 export const AVAILABILITY = 'availability';

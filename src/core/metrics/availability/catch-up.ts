@@ -1,10 +1,10 @@
-import { countBelow } from '../../base/collections/sorted.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
-import type { MeasuredEpisode } from '../measured-episode.js';
-import { defineMetrics, type MeasuredRun, type Meter, periodSample, type Sample } from '../metric.js';
-import { type QuorumClock, quorumClockOf } from '../timeline/quorum-time.js';
+import { countBelow } from '../../base/collections/sorted.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { AppliedIndexes } from '../../workloads/reported/applied-indexes.ts';
+import type { MeasuredEpisode } from '../measured-episode.ts';
+import { defineMetrics, type MeasuredRun, type Meter, periodSample, type Sample } from '../metric.ts';
+import { type QuorumClock, quorumClockOf } from '../timeline/quorum-time.ts';
 
 export const CATCH_UP_TIME = 'catch-up-time';
 

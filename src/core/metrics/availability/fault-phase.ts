@@ -1,8 +1,8 @@
 // A fault that has no end of its own describes the conditions under which the user wants to measure. The settle phase
 // ends it, and then improves `available-time`, which is therefore also measured without that phase.
 
-import type { Omission } from '../omission.js';
-import { AVAILABLE_TIME, availableTime } from './availability.js';
+import type { Omission } from '../omission.ts';
+import { AVAILABLE_TIME, availableTime } from './availability.ts';
 
 export const settlePhaseOmission: Omission = {
   name: `${AVAILABLE_TIME}-before-settle`,

@@ -1,7 +1,7 @@
-import { countBelow } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { MeasuredRun, MetricDefinition, Sample } from '../metric.js';
-import type { Period } from '../timeline/periods.js';
+import { countBelow } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { MeasuredRun, MetricDefinition, Sample } from '../metric.ts';
+import type { Period } from '../timeline/periods.ts';
 
 /**
  * Returns the numerator and the denominator of a rate in the interval from `fromUs` up to, but excluding, `untilUs`.

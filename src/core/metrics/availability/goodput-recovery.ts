@@ -1,6 +1,6 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.ts';
 
 export const GOODPUT = 'goodput';
 const RECOVERY_TIME = 'goodput-recovery-time';

@@ -1,17 +1,17 @@
 // Divides the latencies of a run by operation, by the client's region, and by whether a fault was active.
-import { countBelow } from '../../base/collections/sorted.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { WorkloadDefinition } from '../../workloads/workload.js';
-import { type MeasuredRun, type Metric, NO_FAULT } from '../metric.js';
-import { PERCENTILE_PATTERN } from '../statistics/statistics.js';
-import { calmPeriodOf } from './fault-rates.js';
+import { countBelow } from '../../base/collections/sorted.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { WorkloadDefinition } from '../../workloads/workload.ts';
+import { type MeasuredRun, type Metric, NO_FAULT } from '../metric.ts';
+import { PERCENTILE_PATTERN } from '../statistics/statistics.ts';
+import { calmPeriodOf } from './fault-rates.ts';
 import {
   LATENCY,
   LATENCY_DURING_FAULT,
   LATENCY_PART,
   LATENCY_WITHOUT_FAULTS,
   type TimedOperation,
-} from './operation-latency.js';
+} from './operation-latency.ts';
 
 /** A part by operation or by region. */
 export interface LatencyPart extends Metric {

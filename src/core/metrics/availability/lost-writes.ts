@@ -1,13 +1,13 @@
-import { instant } from '../../base/text/quantities.js';
-import { shortened } from '../../base/text/shorten.js';
-import { valueTextOrEmpty } from '../../models/exact-json.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { NodeId } from '../../sim/message.js';
-import { AppliedCommands } from '../../workloads/applied-commands.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { defineMetrics, type MetricsContext } from '../metric.js';
-import { leadingTermOf } from '../timeline/timeline.js';
-import { SetReads } from './set-reads.js';
+import { instant } from '../../base/text/quantities.ts';
+import { shortened } from '../../base/text/shorten.ts';
+import { valueTextOrEmpty } from '../../models/exact-json.ts';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { NodeId } from '../../sim/message.ts';
+import { AppliedCommands } from '../../workloads/applied-commands.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { defineMetrics, type MetricsContext } from '../metric.ts';
+import { leadingTermOf } from '../timeline/timeline.ts';
+import { SetReads } from './set-reads.ts';
 
 export const LOST_WRITES = 'lost-writes';
 

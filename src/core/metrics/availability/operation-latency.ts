@@ -1,7 +1,7 @@
 // The latency has too many samples to store as objects, so results keep them in numeric arrays, and reports as counts.
-import type { Microseconds } from '../../sim/message.js';
-import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
-import { defineMetrics, type MeasuredRun, type MetricDefinition } from '../metric.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.ts';
+import { defineMetrics, type MeasuredRun, type MetricDefinition } from '../metric.ts';
 
 export const LATENCY = 'operation-latency';
 export const LATENCY_DURING_FAULT = `${LATENCY}.during-fault`;

@@ -1,11 +1,11 @@
-import { cutShortIf, defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.js';
-import { timesToDecision } from '../protocol/ballots.js';
-import { returnsAwaitedReplica } from '../timeline/cut-short.js';
-import type { Incident } from '../timeline/incidents.js';
-import { lengthOf, NEVER } from '../timeline/periods.js';
-import { endedFaults } from './catch-up.js';
-import type { Outage } from './outages.js';
-import type { Service } from './service.js';
+import { cutShortIf, defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.ts';
+import { timesToDecision } from '../protocol/ballots.ts';
+import { returnsAwaitedReplica } from '../timeline/cut-short.ts';
+import type { Incident } from '../timeline/incidents.ts';
+import { lengthOf, NEVER } from '../timeline/periods.ts';
+import { endedFaults } from './catch-up.ts';
+import type { Outage } from './outages.ts';
+import type { Service } from './service.ts';
 
 export const RECOVERY_TIME = 'recovery-time';
 /** The recovery time and its two parts. */

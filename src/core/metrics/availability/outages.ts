@@ -1,9 +1,9 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Disturbances } from '../timeline/disturbances.js';
-import { lengthOf, longestOf, type Period } from '../timeline/periods.js';
-import type { Vacancy } from '../timeline/vacancies.js';
-import type { Service } from './service.js';
-import type { Wait } from './stalls.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Disturbances } from '../timeline/disturbances.ts';
+import { lengthOf, longestOf, type Period } from '../timeline/periods.ts';
+import type { Vacancy } from '../timeline/vacancies.ts';
+import type { Service } from './service.ts';
+import type { Wait } from './stalls.ts';
 
 interface Sources {
   readonly service: Service;

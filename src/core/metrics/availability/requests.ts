@@ -1,8 +1,8 @@
 // Counts what became of the clients' requests during each fault, and without faults.
-import type { Microseconds } from '../../sim/message.js';
-import type { MeasuredRun } from '../metric.js';
-import { clipped, lengthOf, merged, overlapping, type Period, totalOf } from '../timeline/periods.js';
-import type { Fault } from '../timeline/timeline.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { MeasuredRun } from '../metric.ts';
+import { clipped, lengthOf, merged, overlapping, type Period, totalOf } from '../timeline/periods.ts';
+import type { Fault } from '../timeline/timeline.ts';
 
 /** The finished operations that overlap a fault or its recovery. */
 export interface RequestCount {

@@ -1,11 +1,11 @@
-import type { Microseconds } from '../../sim/message.js';
-import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
-import { firstAnswerAmong } from '../timeline/first-answer.js';
-import { lengthOf, longestOf, type MeasuredPeriod, overlapping, type Period } from '../timeline/periods.js';
-import type { Fault } from '../timeline/timeline.js';
-import { silencesOf } from './silences.js';
-import { sortByKey } from './sort-by-key.js';
-import { type OutageRule, stallsOf, type Wait, waitsOf } from './stalls.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.ts';
+import { firstAnswerAmong } from '../timeline/first-answer.ts';
+import { lengthOf, longestOf, type MeasuredPeriod, overlapping, type Period } from '../timeline/periods.ts';
+import type { Fault } from '../timeline/timeline.ts';
+import { silencesOf } from './silences.ts';
+import { sortByKey } from './sort-by-key.ts';
+import { type OutageRule, stallsOf, type Wait, waitsOf } from './stalls.ts';
 
 /** Records which client operations completed, and when. */
 export class Service {

@@ -1,11 +1,11 @@
-import { canonicalText } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { SEQUENCES } from '../../workloads/history.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Service } from './service.js';
+import { canonicalText } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { SEQUENCES } from '../../workloads/history.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Service } from './service.ts';
 
 /** Real servers do not report what they apply. If clients add to a set, their reads show what is left of it. */
 export class SetReads implements Listener {

@@ -1,8 +1,8 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { firstAnswerAmong } from '../timeline/first-answer.js';
-import type { Fault } from '../timeline/timeline.js';
-import type { Wait } from './stalls.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { firstAnswerAmong } from '../timeline/first-answer.ts';
+import type { Fault } from '../timeline/timeline.ts';
+import type { Wait } from './stalls.ts';
 
 /**
  * A stopped program cannot report an operation, so its silence is no idle time. It waits from the fault until its next

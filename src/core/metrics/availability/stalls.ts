@@ -1,7 +1,7 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { coverageOf, merged, type Period } from '../timeline/periods.js';
-import { sortByKey } from './sort-by-key.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { coverageOf, merged, type Period } from '../timeline/periods.ts';
+import { sortByKey } from './sort-by-key.ts';
 
 // The outage rule of docs/reference/metrics.md#outages. test/core/metrics/reference.ts states its corner cases.
 

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../sim/message.js';
-import { defineMetrics, type MeasuredRun, periodSample } from '../metric.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { defineMetrics, type MeasuredRun, periodSample } from '../metric.ts';
 
 export const START_UP_TIME = 'start-up-time';
 

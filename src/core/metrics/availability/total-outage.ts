@@ -1,7 +1,7 @@
-import { defineMetrics, periodSample, type Sample } from '../metric.js';
-import { lengthOf, type Period, totalOf } from '../timeline/periods.js';
-import { ofIncident } from './outage-metrics.js';
-import type { Service } from './service.js';
+import { defineMetrics, periodSample, type Sample } from '../metric.ts';
+import { lengthOf, type Period, totalOf } from '../timeline/periods.ts';
+import { ofIncident } from './outage-metrics.ts';
+import type { Service } from './service.ts';
 
 export const TOTAL_OUTAGE = 'total-outage';
 export const TOTAL_OUTAGE_PER_FAULT = 'total-outage.per-fault';

@@ -1,7 +1,7 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Period } from '../timeline/periods.js';
-import type { Service } from './service.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Period } from '../timeline/periods.ts';
+import type { Service } from './service.ts';
 
 /**
  * The operations that latency, throughput, goodput, abort rate and availability cover: those that are invoked from the

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../sim/message.js';
+import type { Microseconds } from '../../sim/message.ts';
 
 export const CAVEAT_KINDS = [
   'still-failing',

@@ -1,13 +1,13 @@
 // Finds the cases in which one figure is not the whole answer. docs/reference/metrics.md#notes-on-a-recovery-time describes them.
 // test/core/metrics/caveat-limits.test.ts has a history on each side of every constant in this folder.
 
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Wait } from '../availability/stalls.js';
-import type { MeasuredRun } from '../metric.js';
-import { firstAnswerAmong } from '../timeline/first-answer.js';
-import type { Incident } from '../timeline/incidents.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Wait } from '../availability/stalls.ts';
+import type { MeasuredRun } from '../metric.ts';
+import { firstAnswerAmong } from '../timeline/first-answer.ts';
+import type { Incident } from '../timeline/incidents.ts';
 import {
   firstStartingFrom,
   lengthOf,
@@ -17,11 +17,11 @@ import {
   overlapping,
   type Period,
   totalOf,
-} from '../timeline/periods.js';
-import { stateAt } from '../timeline/timeline.js';
-import type { Caveat } from './caveat.js';
-import { slowPeriodsOf } from './slow.js';
-import { stillFailing } from './still-failing.js';
+} from '../timeline/periods.ts';
+import { stateAt } from '../timeline/timeline.ts';
+import type { Caveat } from './caveat.ts';
+import { slowPeriodsOf } from './slow.ts';
+import { stillFailing } from './still-failing.ts';
 
 /**
  * A gap between requests matters if it exceeds this fraction of both the measured time and the outage threshold.

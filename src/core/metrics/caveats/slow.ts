@@ -1,11 +1,11 @@
 // Finds the periods in which a service answered late. They are counted in operations, not in stalled time, so that the
 // result does not depend on the load.
-import { countUpTo, firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Service } from '../availability/service.js';
-import type { MeasuredRun } from '../metric.js';
-import { lengthOf, merged, overlapping, type Period } from '../timeline/periods.js';
+import { countUpTo, firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Service } from '../availability/service.ts';
+import type { MeasuredRun } from '../metric.ts';
+import { lengthOf, merged, overlapping, type Period } from '../timeline/periods.ts';
 
 export interface SlowPeriod extends Period {
   /** The longest time for which operations waited while none like them was answered. */

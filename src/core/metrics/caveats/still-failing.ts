@@ -1,12 +1,12 @@
 // A bound on recovery-time claims that the service is back after that time. One lucky operation ends an outage, so a
 // service that half works can meet the bound. This file checks the claim by counting the operations that follow.
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { MeasuredRun } from '../metric.js';
-import type { Incident } from '../timeline/incidents.js';
-import { merged, overlapping, type Period } from '../timeline/periods.js';
-import type { Caveat } from './caveat.js';
-import { invokedIn } from './slow.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { MeasuredRun } from '../metric.ts';
+import type { Incident } from '../timeline/incidents.ts';
+import { merged, overlapping, type Period } from '../timeline/periods.ts';
+import type { Caveat } from './caveat.ts';
+import { invokedIn } from './slow.ts';
 
 /** If a fault ends just after the bound, the few operations in between may all fail by chance. */
 const FEWEST_OPERATIONS = 10;

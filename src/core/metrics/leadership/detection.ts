@@ -1,5 +1,5 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { Microseconds } from '../../sim/message.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { Microseconds } from '../../sim/message.ts';
 import {
   defineMetrics,
   type MeasuredRun,
@@ -7,12 +7,12 @@ import {
   type Sample,
   timeSample,
   vacancySample,
-} from '../metric.js';
-import { detectorsOf, mayBeDetector } from '../protocol/is-detector.js';
-import type { Failure } from '../timeline/failures.js';
-import { lengthOf, NEVER } from '../timeline/periods.js';
-import { isUnfinished } from '../timeline/vacancies.js';
-import { hasFailovers } from './leadership.js';
+} from '../metric.ts';
+import { detectorsOf, mayBeDetector } from '../protocol/is-detector.ts';
+import type { Failure } from '../timeline/failures.ts';
+import { lengthOf, NEVER } from '../timeline/periods.ts';
+import { isUnfinished } from '../timeline/vacancies.ts';
+import { hasFailovers } from './leadership.ts';
 
 export const DETECTION_TIME = 'detection-time';
 export const LAST_DETECTION = 'detection-time.last';

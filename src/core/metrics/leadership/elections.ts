@@ -1,9 +1,9 @@
-import { countUpTo, firstIndex } from '../../base/collections/sorted.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { ElectionsDefinition } from '../measured-protocol.js';
+import { countUpTo, firstIndex } from '../../base/collections/sorted.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { ElectionsDefinition } from '../measured-protocol.ts';
 import {
   defineMetrics,
   type MeasuredProtocol,
@@ -12,11 +12,11 @@ import {
   type Sample,
   timeSample,
   vacancySample,
-} from '../metric.js';
-import { NEVER } from '../timeline/periods.js';
-import { hasQuorum } from '../timeline/reach.js';
-import { leadingTermOf, stateAt } from '../timeline/timeline.js';
-import { isUnfinished, type Vacancy } from '../timeline/vacancies.js';
+} from '../metric.ts';
+import { NEVER } from '../timeline/periods.ts';
+import { hasQuorum } from '../timeline/reach.ts';
+import { leadingTermOf, stateAt } from '../timeline/timeline.ts';
+import { isUnfinished, type Vacancy } from '../timeline/vacancies.ts';
 
 /** Election metrics are collected only if the protocol's definition describes its elections. */
 const appliesTo = ({ elections }: MeasuredProtocol) => elections?.announcement != null;

@@ -1,7 +1,7 @@
-import { RECOVERY_TIME } from '../availability/outage-metrics.js';
-import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample, vacancySample } from '../metric.js';
-import { isFailover } from '../timeline/vacancies.js';
-import { FAILOVER_TIME } from './leadership.js';
+import { RECOVERY_TIME } from '../availability/outage-metrics.ts';
+import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample, vacancySample } from '../metric.ts';
+import { isFailover } from '../timeline/vacancies.ts';
+import { FAILOVER_TIME } from './leadership.ts';
 
 /** These metrics apply to protocols in which a view service appoints the primary. */
 const appliesTo = ({ singleLeader }: MeasuredProtocol) => singleLeader === true;

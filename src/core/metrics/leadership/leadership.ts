@@ -1,7 +1,7 @@
-import { defineMetrics, type MeasuredProtocol, type MeasuredRun, vacancySample } from '../metric.js';
-import { clipped, totalOf } from '../timeline/periods.js';
-import { isAbandoned, isFailover, isUnfinished } from '../timeline/vacancies.js';
-import { unloggedFailovers } from './unlogged-failovers.js';
+import { defineMetrics, type MeasuredProtocol, type MeasuredRun, vacancySample } from '../metric.ts';
+import { clipped, totalOf } from '../timeline/periods.ts';
+import { isAbandoned, isFailover, isUnfinished } from '../timeline/vacancies.ts';
+import { unloggedFailovers } from './unlogged-failovers.ts';
 
 export const FAILOVER_TIME = 'failover-time';
 export const LEADERLESS_TIME = 'leaderless-time';

@@ -1,8 +1,8 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { defineMetrics, type MeasuredProtocol, type Meter } from '../metric.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { defineMetrics, type MeasuredProtocol, type Meter } from '../metric.ts';
 
 /** Whether nodes compete for leadership. Several nodes may hold a fixed role, such as coordinator. */
 export function isContested({ leaderRole = null, roles }: Pick<MeasuredProtocol, 'leaderRole' | 'roles'>): boolean {

@@ -1,10 +1,10 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { MeasuredProtocol, MeasuredRun } from '../metric.js';
-import { firstAnswerAmong } from '../timeline/first-answer.js';
-import { overlapping } from '../timeline/periods.js';
-import { periodsIn } from '../timeline/timeline.js';
-import type { Vacancy } from '../timeline/vacancies.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { MeasuredProtocol, MeasuredRun } from '../metric.ts';
+import { firstAnswerAmong } from '../timeline/first-answer.ts';
+import { overlapping } from '../timeline/periods.ts';
+import { periodsIn } from '../timeline/timeline.ts';
+import type { Vacancy } from '../timeline/vacancies.ts';
 
 /** The vacancies without a reported successor in which a write began and succeeded while the leader was not running. */
 export function unloggedFailovers(run: MeasuredRun, protocol: MeasuredProtocol): readonly Vacancy[] {

@@ -1,9 +1,9 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { BallotsDefinition } from '../measured-protocol.js';
-import type { MeasuredProtocol } from '../metric.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { BallotsDefinition } from '../measured-protocol.ts';
+import type { MeasuredProtocol } from '../metric.ts';
 import {
   cutShortIf,
   defineMetrics,
@@ -14,10 +14,10 @@ import {
   periodSample,
   type Sample,
   timeSample,
-} from '../metric.js';
-import { isDecisionCutShort } from '../timeline/cut-short.js';
-import { NEVER } from '../timeline/periods.js';
-import { quorumClockOf } from '../timeline/quorum-time.js';
+} from '../metric.ts';
+import { isDecisionCutShort } from '../timeline/cut-short.ts';
+import { NEVER } from '../timeline/periods.ts';
+import { quorumClockOf } from '../timeline/quorum-time.ts';
 
 export const BALLOTS_TO_DECIDE = 'ballots-to-decide';
 export const DECISION_TIME = 'decision-time';

@@ -1,8 +1,8 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Message, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { defineMetrics, type MeasuredRun, type MetricsContext } from '../metric.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Message, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { defineMetrics, type MeasuredRun, type MetricsContext } from '../metric.ts';
 
 export const MESSAGES_PER_OPERATION = 'messages-per-operation';
 

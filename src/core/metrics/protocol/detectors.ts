@@ -1,8 +1,8 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from '../availability/fault-rates.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from '../availability/fault-rates.ts';
 import {
   defineMetrics,
   ifAny,
@@ -11,11 +11,11 @@ import {
   type MetricDefinition,
   type Sample,
   timeSample,
-} from '../metric.js';
-import type { Detectors } from '../timeline/failures.js';
-import { coverageOf, NEVER } from '../timeline/periods.js';
-import { FalseSuspicionTime } from './false-suspicion-time.js';
-import { detectorsOf, mayBeDetector } from './is-detector.js';
+} from '../metric.ts';
+import type { Detectors } from '../timeline/failures.ts';
+import { coverageOf, NEVER } from '../timeline/periods.ts';
+import { FalseSuspicionTime } from './false-suspicion-time.ts';
+import { detectorsOf, mayBeDetector } from './is-detector.ts';
 
 const appliesTo = mayBeDetector;
 

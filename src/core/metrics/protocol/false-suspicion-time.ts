@@ -1,4 +1,4 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
 
 /**
  * Measures the total time during which running observers suspect running nodes. When a suspected node restarts, a

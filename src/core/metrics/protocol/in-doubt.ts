@@ -1,7 +1,7 @@
-import { countBelow, countUpTo } from '../../base/collections/sorted.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import { countBelow, countUpTo } from '../../base/collections/sorted.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 import {
   defineMetrics,
   type MeasuredProtocol,
@@ -9,8 +9,8 @@ import {
   type Meter,
   periodSample,
   type Sample,
-} from '../metric.js';
-import type { Fault } from '../timeline/timeline.js';
+} from '../metric.ts';
+import type { Fault } from '../timeline/timeline.ts';
 
 export const IN_DOUBT_TIME = 'in-doubt-time';
 /** A fault blocks so few of a run's transactions that no percentile over all votes shows them. */

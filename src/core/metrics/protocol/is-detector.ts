@@ -1,6 +1,6 @@
-import { ReportedDetectors } from '../../workloads/reported/detectors.js';
-import type { MeasuredProtocol, MetricsContext } from '../metric.js';
-import type { Detectors } from '../timeline/failures.js';
+import { ReportedDetectors } from '../../workloads/reported/detectors.ts';
+import type { MeasuredProtocol, MetricsContext } from '../metric.ts';
+import type { Detectors } from '../timeline/failures.ts';
 
 /** A node class declares that it is a failure detector. Whether a program is one shows only in a run. */
 export function mayBeDetector({ isDetector, observes }: Pick<MeasuredProtocol, 'isDetector' | 'observes'>): boolean {

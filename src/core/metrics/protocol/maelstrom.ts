@@ -1,11 +1,11 @@
-import { canonicalText, isArray } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { defineMetrics, type MeasuredProtocol, type MetricsContext } from '../metric.js';
+import { canonicalText, isArray } from '../../models/json.ts';
+import type { Json } from '../../models/model.ts';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { defineMetrics, type MeasuredProtocol, type MetricsContext } from '../metric.ts';
 
 const forPrograms = {
   appliesTo: (protocol: MeasuredProtocol) => capabilitiesOf(protocol).runsExecutables,

@@ -1,8 +1,8 @@
-import { nearest } from '../../base/text/nearest.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import { nearest } from '../../base/text/nearest.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 interface Context {
   readonly world: World;

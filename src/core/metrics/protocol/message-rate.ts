@@ -1,7 +1,7 @@
-import { defineMetrics } from '../metric.js';
-import { messageCountOf } from './cost.js';
-import { MISTAKES } from './detectors.js';
-import { detectorsOf } from './is-detector.js';
+import { defineMetrics } from '../metric.ts';
+import { messageCountOf } from './cost.ts';
+import { MISTAKES } from './detectors.ts';
+import { detectorsOf } from './is-detector.ts';
 
 export const MESSAGE_RATE = 'message-rate';
 

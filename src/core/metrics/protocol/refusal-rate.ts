@@ -1,4 +1,4 @@
-import { defineMetrics, ifAny } from '../metric.js';
+import { defineMetrics, ifAny } from '../metric.ts';
 
 const REFUSAL_RATE = 'refusal-rate';
 

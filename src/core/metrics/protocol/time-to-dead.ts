@@ -1,11 +1,11 @@
-import type { Hears } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { firstDetectionOf } from '../leadership/detection.js';
-import { cutShortIf, defineMetrics, type MeasuredRun, type Meter, timeSample } from '../metric.js';
-import { failuresOf } from '../timeline/failures.js';
-import { NEVER } from '../timeline/periods.js';
-import { SuspicionLog } from '../timeline/suspicion-log.js';
+import type { Hears } from '../../sim/listening/listener.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { firstDetectionOf } from '../leadership/detection.ts';
+import { cutShortIf, defineMetrics, type MeasuredRun, type Meter, timeSample } from '../metric.ts';
+import { failuresOf } from '../timeline/failures.ts';
+import { NEVER } from '../timeline/periods.ts';
+import { SuspicionLog } from '../timeline/suspicion-log.ts';
 
 const TIME_TO_DEAD = 'detection-time.dead';
 

@@ -1,8 +1,8 @@
-import type { Hears, Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { TransactionsDefinition } from '../measured-protocol.js';
+import type { Hears, Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { TransactionsDefinition } from '../measured-protocol.ts';
 import {
   defineMetrics,
   ifAny,
@@ -10,7 +10,7 @@ import {
   type MeasuredRun,
   type Meter,
   type MetricsContext,
-} from '../metric.js';
+} from '../metric.ts';
 
 const appliesTo = ({ transactions }: MeasuredProtocol) => transactions !== undefined;
 

@@ -1,6 +1,6 @@
-import type { Bound } from '../../base/text/quantities.js';
-import { isLatency } from '../availability/operation-latency.js';
-import { percentOf } from './statistics.js';
+import type { Bound } from '../../base/text/quantities.ts';
+import { isLatency } from '../availability/operation-latency.ts';
+import { percentOf } from './statistics.ts';
 
 /** Returns true if a metric is listed without bounds, so it is reported but not checked. */
 export function isOnlyShown({ atMost, atLeast }: Readonly<Record<'atMost' | 'atLeast', number | null>>): boolean {

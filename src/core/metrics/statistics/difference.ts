@@ -1,5 +1,5 @@
-import type { Interval } from './intervals.js';
-import { criticalValue, twoSidedTail } from './student.js';
+import type { Interval } from './intervals.ts';
+import { criticalValue, twoSidedTail } from './student.ts';
 
 /** The difference of two means (after − before), with its uncertainty. */
 export interface Difference {

@@ -1,4 +1,4 @@
-import type { CountedValues } from './statistics.js';
+import type { CountedValues } from './statistics.ts';
 
 /** The samples in [from, to). The last bin includes its upper limit. */
 export interface Bin {

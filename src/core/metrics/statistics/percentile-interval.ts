@@ -1,8 +1,8 @@
 // Confidence limits for a percentile, from order statistics. They assume nothing about the shape of the distribution,
 // and use only operations that IEEE 754 specifies exactly.
 
-import type { Interval } from './intervals.js';
-import { type CountedValues, type Unit, valueAtRank } from './statistics.js';
+import type { Interval } from './intervals.ts';
+import { type CountedValues, type Unit, valueAtRank } from './statistics.ts';
 
 /** A binomial probability is ignored if it is below this fraction of the largest one. */
 const NEGLIGIBLE = 1e-20;

@@ -1,4 +1,4 @@
-import { type CountedValues, type Statistics, statisticsOf, type Unit } from './statistics.js';
+import { type CountedValues, type Statistics, statisticsOf, type Unit } from './statistics.ts';
 
 /** If there are many samples, integers below this limit (about one second in microseconds) are counted in a table. */
 const TABLE_SIZE = 1 << 20;

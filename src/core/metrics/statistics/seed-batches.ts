@@ -1,9 +1,9 @@
 // Keeps how each metric varies from seed to seed, so that a comparison can tell a difference from chance. The samples of
 // one seed are not independent, so each seed contributes one value. Averaging seeds in batches keeps the memory constant.
 
-import { type LatencyRange, latencyRangesOf } from '../availability/operation-latency.js';
-import type { Sample } from '../metric.js';
-import { mean } from './difference.js';
+import { type LatencyRange, latencyRangesOf } from '../availability/operation-latency.ts';
+import type { Sample } from '../metric.ts';
+import { mean } from './difference.ts';
 
 const BATCHES = 32;
 

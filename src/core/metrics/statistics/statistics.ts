@@ -1,7 +1,7 @@
-import { countBelow } from '../../base/collections/sorted.js';
-import type { Unit } from '../../base/text/quantities.js';
+import { countBelow } from '../../base/collections/sorted.ts';
+import type { Unit } from '../../base/text/quantities.ts';
 
-export type { Unit } from '../../base/text/quantities.js';
+export type { Unit } from '../../base/text/quantities.ts';
 
 /**
  * The text that reports show for a statistic whose value is unknown because the run ended before the measured event.

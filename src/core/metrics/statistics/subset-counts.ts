@@ -1,6 +1,6 @@
 // A part of a distribution has only values that the whole has too. A report therefore stores only the part's counts.
 import { decode, encode } from 'vlq';
-import type { CountedValues } from './statistics.js';
+import type { CountedValues } from './statistics.ts';
 
 /** Stands for a part that has every sample of the whole. */
 const ALL = '*';

@@ -1,12 +1,12 @@
 // The end of a fault *cuts a recovery short* if the other nodes could have recovered alone, but had not, and the node that
 // came back did it for them. Their own time is then unknown. If they could not, as without a majority, the system has to
 // wait for the end of the fault, and its figure is exact.
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { suspicionsDuring } from './leader-loss.js';
-import { firstStartingFrom, NEVER, type Period } from './periods.js';
-import { canTakeOver, hasQuorum, reaches } from './reach.js';
-import { type Fault, leadingTermOf, stateAt, type Term, type Timeline } from './timeline.js';
-import type { Vacancy } from './vacancies.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { suspicionsDuring } from './leader-loss.ts';
+import { firstStartingFrom, NEVER, type Period } from './periods.ts';
+import { canTakeOver, hasQuorum, reaches } from './reach.ts';
+import { type Fault, leadingTermOf, stateAt, type Term, type Timeline } from './timeline.ts';
+import type { Vacancy } from './vacancies.ts';
 
 /** Adds when the end of a fault cut a vacancy short, if one did. It need not be the fault that removed the leader. */
 export function withCutShort(vacancy: Vacancy, timeline: Timeline): Vacancy {

@@ -1,6 +1,6 @@
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import { lengthOf, type Period } from './periods.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { lengthOf, type Period } from './periods.ts';
 
 /**
  * Finds the longest period that stalls at least half fill. It starts at the given time or with a stall, and ends with a stall.

@@ -1,8 +1,8 @@
 // Separates the stalls that matter from start-up and from ordinary latency.
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Service } from '../availability/service.js';
-import { clipped, firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, type Period } from './periods.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Service } from '../availability/service.ts';
+import { clipped, firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, type Period } from './periods.ts';
 
 /** A stall is abnormal if it exceeds the usual latency by this factor. */
 const ABNORMAL_FACTOR = 3;

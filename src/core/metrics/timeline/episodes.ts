@@ -1,8 +1,8 @@
-import type { MeasuredEpisode } from '../measured-episode.js';
-import type { Failure } from './failures.js';
-import { NEVER } from './periods.js';
-import { leadingTermOf, stateAt, type Timeline } from './timeline.js';
-import type { Vacancy } from './vacancies.js';
+import type { MeasuredEpisode } from '../measured-episode.ts';
+import type { Failure } from './failures.ts';
+import { NEVER } from './periods.ts';
+import { leadingTermOf, stateAt, type Timeline } from './timeline.ts';
+import type { Vacancy } from './vacancies.ts';
 
 /** Presents the timeline fault by fault, which is how a protocol's own metrics see it. */
 export function episodesOf(

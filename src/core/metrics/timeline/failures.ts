@@ -1,7 +1,7 @@
 // For failure detectors: finds the periods in which a fault disabled a server, and when each observer suspected it.
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { firstEndingAfter, NEVER, type Period } from './periods.js';
-import { areLinked, hears, holdsForMajority } from './reach.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { firstEndingAfter, NEVER, type Period } from './periods.ts';
+import { areLinked, hears, holdsForMajority } from './reach.ts';
 import {
   type ClusterState,
   type Fault,
@@ -10,7 +10,7 @@ import {
   type Suspicion,
   stateAt,
   type Timeline,
-} from './timeline.js';
+} from './timeline.ts';
 
 /** The servers that watch others, and those that they watch. Read them when the run has ended. */
 export interface Detectors {

@@ -1,11 +1,11 @@
 // Finds the periods in which a cluster that has had a leader lacks a working one.
-import type { Microseconds } from '../../sim/message.js';
-import { withCutShort } from './cut-short.js';
-import { depositionOf, detectionOf } from './leader-loss.js';
-import { NEVER, type Period } from './periods.js';
-import { canLead } from './reach.js';
-import { type ClusterState, faultThatDisables, type Term, type Timeline } from './timeline.js';
-import type { LeaderLoss, Vacancy } from './vacancies.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { withCutShort } from './cut-short.ts';
+import { depositionOf, detectionOf } from './leader-loss.ts';
+import { NEVER, type Period } from './periods.ts';
+import { canLead } from './reach.ts';
+import { type ClusterState, faultThatDisables, type Term, type Timeline } from './timeline.ts';
+import type { LeaderLoss, Vacancy } from './vacancies.ts';
 
 /**
  * Returns the vacancies in order. They do not overlap.

@@ -1,6 +1,6 @@
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
 
 /** The first of some answers, which are in order, that is not before `answeredFromUs` and was asked for from `invokedFromUs`. */
 export function firstAnswerAmong(

@@ -23,17 +23,17 @@
 // If a change alters samples, raise the `revision` of the metrics in `availability/outage-metrics.ts`, so that they are
 // not compared with older baselines.
 
-import type { Service } from '../availability/service.js';
-import type { Disturbances } from './disturbances.js';
-import { closed, type Incident, isUntested } from './incident/close.js';
-import { longestInterruption, withDegradation } from './incident/interruptions.js';
-import { longestStallAfter } from './incident/longest-stall.js';
-import { addStep, lastsUntil, type OpenIncident, openIncident } from './incident/open-incident.js';
-import { type Step, stepsOf } from './incident/steps.js';
-import { type Symptoms, symptomsOf } from './incident/symptoms.js';
-import { type AnswerWait, WAIT_EXCEPTIONS } from './incident/wait-exceptions.js';
-import type { Fault } from './timeline.js';
-import type { Vacancy } from './vacancies.js';
+import type { Service } from '../availability/service.ts';
+import type { Disturbances } from './disturbances.ts';
+import { closed, type Incident, isUntested } from './incident/close.ts';
+import { longestInterruption, withDegradation } from './incident/interruptions.ts';
+import { longestStallAfter } from './incident/longest-stall.ts';
+import { addStep, lastsUntil, type OpenIncident, openIncident } from './incident/open-incident.ts';
+import { type Step, stepsOf } from './incident/steps.ts';
+import { type Symptoms, symptomsOf } from './incident/symptoms.ts';
+import { type AnswerWait, WAIT_EXCEPTIONS } from './incident/wait-exceptions.ts';
+import type { Fault } from './timeline.ts';
+import type { Vacancy } from './vacancies.ts';
 
 export type { Incident };
 

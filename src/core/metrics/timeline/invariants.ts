@@ -1,11 +1,11 @@
 // The functions of this folder search their lists by bisection, so a list that is out of order would give wrong figures
 // without any error. Each check takes one pass, after the run.
-import { assert } from '../../base/assert.js';
-import type { Disturbances } from './disturbances.js';
-import type { Incident } from './incidents.js';
-import type { Period } from './periods.js';
-import type { Timeline } from './timeline.js';
-import type { Vacancy } from './vacancies.js';
+import { assert } from '../../base/assert.ts';
+import type { Disturbances } from './disturbances.ts';
+import type { Incident } from './incidents.ts';
+import type { Period } from './periods.ts';
+import type { Timeline } from './timeline.ts';
+import type { Vacancy } from './vacancies.ts';
 
 export function assertTimeline({ faults, states, terms, suspicions }: Timeline): void {
   assert(areSorted(states), 'the states of the cluster are in order');

@@ -1,9 +1,9 @@
 // Dates the loss of a leader, and its detection.
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { firstStartingFrom, NEVER, overlapping, type Period } from './periods.js';
-import { areLinked, canLead, hears } from './reach.js';
-import { type ClusterState, type Fault, type Suspicion, stateAt, type Term, type Timeline } from './timeline.js';
-import type { LeaderLoss, Vacancy } from './vacancies.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { firstStartingFrom, NEVER, overlapping, type Period } from './periods.ts';
+import { areLinked, canLead, hears } from './reach.ts';
+import { type ClusterState, type Fault, type Suspicion, stateAt, type Term, type Timeline } from './timeline.ts';
+import type { LeaderLoss, Vacancy } from './vacancies.ts';
 
 /**
  * A suspicion can have deposed a leader if that followed within this many timeouts, which allows for split votes. The

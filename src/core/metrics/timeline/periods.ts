@@ -1,6 +1,6 @@
 // Arithmetic on lists of periods. A list is *ordered* if both its starts and its ends ascend.
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
 
 /** The time of an event that had not occurred by the end of the run. */
 export const NEVER: Microseconds = Number.POSITIVE_INFINITY;

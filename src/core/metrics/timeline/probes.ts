@@ -1,11 +1,11 @@
 // The operations that show whether a service works again after a fault.
 
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Service } from '../availability/service.js';
-import { firstAnswerAmong } from './first-answer.js';
-import { NEVER, type Period } from './periods.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Service } from '../availability/service.ts';
+import { firstAnswerAmong } from './first-answer.ts';
+import { NEVER, type Period } from './periods.ts';
 
 export interface Probe {
   /** The first answered operation, from its invocation to its answer. Both times are `NEVER` if there is none. */

@@ -1,7 +1,7 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { coverageOf, firstEndingAfter, type MeasuredPeriod } from './periods.js';
-import { hasQuorum } from './reach.js';
-import { type ClusterState, periodsIn, type Timeline } from './timeline.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { coverageOf, firstEndingAfter, type MeasuredPeriod } from './periods.ts';
+import { hasQuorum } from './reach.ts';
+import { type ClusterState, periodsIn, type Timeline } from './timeline.ts';
 
 export type QuorumClock = (fromUs: Microseconds, untilUs: Microseconds) => MeasuredPeriod;
 

@@ -1,6 +1,6 @@
 // Which nodes can work in a state of the cluster.
-import type { NodeId } from '../../sim/message.js';
-import type { ClusterState, Timeline } from './timeline.js';
+import type { NodeId } from '../../sim/message.ts';
+import type { ClusterState, Timeline } from './timeline.ts';
 
 export function hears(node: NodeId, sender: NodeId, { unheard }: ClusterState): boolean {
   return unheard.get(node)?.has(sender) !== true;

@@ -1,5 +1,5 @@
-import type { Service } from '../availability/service.js';
-import type { Fault, Timeline } from './timeline.js';
+import type { Service } from '../availability/service.ts';
+import type { Fault, Timeline } from './timeline.ts';
 
 /**
  * Ends each rolling restart at the first response after its last node is back. The injector never ends it, so a stall

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { NEVER } from './periods.js';
-import type { Suspicion } from './timeline.js';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { NEVER } from './periods.ts';
+import type { Suspicion } from './timeline.ts';
 
 type OpenSuspicion = { -readonly [Field in keyof Suspicion]: Suspicion[Field] };
 

@@ -1,9 +1,9 @@
 // What a run records for its recovery figures. The record holds only facts; the other files of this folder interpret them.
-import { firstIndex } from '../../base/collections/sorted.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Status } from '../../sim/world.js';
-import type { MeasuredEpisode } from '../measured-episode.js';
-import { NEVER, type Period } from './periods.js';
+import { firstIndex } from '../../base/collections/sorted.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Status } from '../../sim/world.ts';
+import type { MeasuredEpisode } from '../measured-episode.ts';
+import { NEVER, type Period } from './periods.ts';
 
 export interface Fault extends Period, Pick<MeasuredEpisode, 'id' | 'nodes' | 'members' | 'impact'> {
   /** True if the fault stops nodes or cuts links. */

@@ -1,7 +1,7 @@
 // A *vacancy* is a period in which a cluster that has had a leader lacks a working one. `find-vacancies.ts` finds them.
-import type { Microseconds } from '../../sim/message.js';
-import { NEVER, type Period } from './periods.js';
-import type { Fault, Term } from './timeline.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { NEVER, type Period } from './periods.ts';
+import type { Fault, Term } from './timeline.ts';
 
 /** How a vacancy began. */
 export interface LeaderLoss {

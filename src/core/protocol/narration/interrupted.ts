@@ -1,5 +1,5 @@
-import type { Request } from '../../models/client.js';
-import type { PicturedEvent } from '../picture.js';
+import type { Request } from '../../models/client.ts';
+import type { PicturedEvent } from '../picture.ts';
 
 export const startsFault = ({ kind, phase }: PicturedEvent): boolean => kind === 'fault' && phase === 'start';
 

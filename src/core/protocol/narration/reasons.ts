@@ -1,5 +1,5 @@
-import type { PicturedEvent, PicturedMessage } from '../picture.js';
-import type { NarratorContext } from '../step-caption.js';
+import type { PicturedEvent, PicturedMessage } from '../picture.ts';
+import type { NarratorContext } from '../step-caption.ts';
 
 /** A node's decision, with the values on which it depends. */
 export interface Reason {

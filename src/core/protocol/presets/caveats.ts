@@ -1,7 +1,7 @@
 // Selects the caveats of a preset that concern a scenario. Each preset declares its own, in `unmodelled`, `differences`
 // and `comparisons`.
-import { type FaultKind, uncomparedIn } from './comparisons.js';
-import { type Concern, type Difference, type Preset, unmodelledAt, withoutSection } from './preset.js';
+import { type FaultKind, uncomparedIn } from './comparisons.ts';
+import { type Concern, type Difference, type Preset, unmodelledAt, withoutSection } from './preset.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 

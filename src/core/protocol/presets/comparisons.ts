@@ -1,4 +1,4 @@
-import type { Fields } from '../../options/fields.js';
+import type { Fields } from '../../options/fields.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../options/fields.js';
-import type { Distribution } from '../../sim/random/distribution.js';
-import type { Comparison } from './comparisons.js';
+import type { Fields, ValuesOf } from '../../options/fields.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import type { Comparison } from './comparisons.ts';
 
 /** The value of an option, written as in a scenario file. */
 type Written = string | number | boolean;

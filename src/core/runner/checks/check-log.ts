@@ -1,15 +1,15 @@
 // What the checks of one run have reported: violations and other facts.
 
-import { rethrowIfInternal } from '../../base/assert.js';
-import type { Moment, Violation } from '../../checkers/property.js';
-import type { NodeId } from '../../sim/message.js';
-import { presentable } from '../../sim/plain-data.js';
-import type { PendingTimer } from '../../sim/time/timers.js';
-import type { Status, World } from '../../sim/world.js';
-import { severityOf } from '../../verdicts/table.js';
-import type { Extent, RunResult, RunViolation } from '../run-result.js';
-import { published, type SeedFact } from '../verdict/seed-facts.js';
-import { isSameFinding } from './findings.js';
+import { rethrowIfInternal } from '../../base/assert.ts';
+import type { Moment, Violation } from '../../checkers/property.ts';
+import type { NodeId } from '../../sim/message.ts';
+import { presentable } from '../../sim/plain-data.ts';
+import type { PendingTimer } from '../../sim/time/timers.ts';
+import type { Status, World } from '../../sim/world.ts';
+import { severityOf } from '../../verdicts/table.ts';
+import type { Extent, RunResult, RunViolation } from '../run-result.ts';
+import { published, type SeedFact } from '../verdict/seed-facts.ts';
+import { isSameFinding } from './findings.ts';
 
 /** A violation with the state of every server at that moment. */
 export interface RecordedViolation extends Omit<Violation, 'evidence'> {

@@ -1,6 +1,6 @@
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { isBuiltIn } from '../../checkers/property.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { isBuiltIn } from '../../checkers/property.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /**
  * Returns true if a scenario relies on its history to show that properties hold. Returns false for a negative control,

@@ -1,8 +1,8 @@
-import { duration } from '../../base/text/quantities.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
-import { hasDeadline } from '../../scenario/sections/eventually.js';
-import type { ExpectationResult } from '../expectation-result.js';
+import { duration } from '../../base/text/quantities.ts';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.ts';
+import { hasDeadline } from '../../scenario/sections/eventually.ts';
+import type { ExpectationResult } from '../expectation-result.ts';
 
 export interface CheckedEntry {
   /** Its position in `expect.eventually`. */

@@ -1,6 +1,6 @@
-import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
-import { percentileOf, percentOf, type Statistics } from '../../metrics/statistics/statistics.js';
-import type { MetricExpectation } from '../../scenario/scenario.js';
+import type { SampleCounts } from '../../metrics/statistics/sample-counts.ts';
+import { percentileOf, percentOf, type Statistics } from '../../metrics/statistics/statistics.ts';
+import type { MetricExpectation } from '../../scenario/scenario.ts';
 
 export interface BoundComparison {
   readonly isMet: boolean;

@@ -1,8 +1,8 @@
-import type { FaultEntry } from '../../faults/fault.js';
-import { faultOf } from '../../faults/traits.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { FaultEntry } from '../../faults/fault.ts';
+import { faultOf } from '../../faults/traits.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** Records when the nodes learn the only decision of a run, to find the faults that come too late to affect it. */
 export class DecisionWatch implements Listener {

@@ -1,11 +1,11 @@
-import { nearest } from '../../base/text/nearest.js';
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import type { NodeDisk } from '../../sim/disk/node-disk.js';
-import { StoredLog } from '../../sim/disk/stored-log.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import { nearest } from '../../base/text/nearest.ts';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import type { NodeDisk } from '../../sim/disk/node-disk.ts';
+import { StoredLog } from '../../sim/disk/stored-log.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** Compares the role and log names that nodes use with the names in the protocol definition, to catch misspellings. */
 export class DefinitionWatch implements Listener {

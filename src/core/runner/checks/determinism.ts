@@ -1,10 +1,10 @@
-import { instant } from '../../base/text/quantities.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { describeCurrentEvent } from '../../sim/events/describe-event.js';
-import { isEqual } from '../../sim/plain-data.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { SteppedRun } from '../stepped-run.js';
-import { EVENTS_A_TURN, type Interruptible, withoutPause } from '../turns.js';
+import { instant } from '../../base/text/quantities.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { describeCurrentEvent } from '../../sim/events/describe-event.ts';
+import { isEqual } from '../../sim/plain-data.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { SteppedRun } from '../stepped-run.ts';
+import { EVENTS_A_TURN, type Interruptible, withoutPause } from '../turns.ts';
 
 /** The first difference between two runs of the same seed. */
 export interface Divergence {

@@ -1,18 +1,18 @@
 // Gives an entry of `eventually` its outcome over all seeds.
 
-import { span, withCommas } from '../../base/text/quantities.js';
-import { progress } from '../../checkers/liveness/progress.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
-import { NOT_SIMULATED } from '../../plugin/check-names.js';
-import type { EventuallyExpectation } from '../../scenario/scenario.js';
-import { hasDeadline } from '../../scenario/sections/eventually.js';
-import type { FactKind } from '../../verdicts/table.js';
-import { AFTER_THE_STEPS } from '../liveness/deadline-facts.js';
-import { hasPermanentFault } from '../liveness/permanent-faults.js';
-import type { Windows } from '../sweep/evidence.js';
-import { seedCount } from '../sweep/wording.js';
-import { countsInWords } from './deadline-counts.js';
+import { span, withCommas } from '../../base/text/quantities.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { strongCompleteness } from '../../checkers/liveness/strong-completeness.ts';
+import { NOT_SIMULATED } from '../../plugin/check-names.ts';
+import type { EventuallyExpectation } from '../../scenario/scenario.ts';
+import { hasDeadline } from '../../scenario/sections/eventually.ts';
+import type { FactKind } from '../../verdicts/table.ts';
+import { AFTER_THE_STEPS } from '../liveness/deadline-facts.ts';
+import { hasPermanentFault } from '../liveness/permanent-faults.ts';
+import type { Windows } from '../sweep/evidence.ts';
+import { seedCount } from '../sweep/wording.ts';
+import { countsInWords } from './deadline-counts.ts';
 import {
   type Case,
   ENDED_EARLY,
@@ -23,7 +23,7 @@ import {
   KNOWN,
   nothingToCheck,
   undecidedIn,
-} from './expectation-outcome.js';
+} from './expectation-outcome.ts';
 
 interface EntryCase extends Case {
   readonly entry: EventuallyExpectation;

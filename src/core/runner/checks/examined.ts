@@ -1,16 +1,16 @@
-import { describeAwaited } from '../../faults/describe-fault.js';
-import type { Injector } from '../../faults/injector.js';
-import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { listenerMethod } from '../../sim/listening/listener.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { timesOf } from '../liveness/ledger-totals.js';
-import type { Counts, RunResult } from '../run-result.js';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
-import { ballotsUnder } from './decision-watch.js';
-import type { Observers } from './observers.js';
-import { unusedCallbacks } from './property-mistakes.js';
-import { entering } from './running-property.js';
+import { describeAwaited } from '../../faults/describe-fault.ts';
+import type { Injector } from '../../faults/injector.ts';
+import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { listenerMethod } from '../../sim/listening/listener.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { timesOf } from '../liveness/ledger-totals.ts';
+import type { Counts, RunResult } from '../run-result.ts';
+import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
+import { ballotsUnder } from './decision-watch.ts';
+import type { Observers } from './observers.ts';
+import { unusedCallbacks } from './property-mistakes.ts';
+import { entering } from './running-property.ts';
 
 /** Counts what each check of a run examined, and lists the checks that examined nothing. */
 export function examinedIn(

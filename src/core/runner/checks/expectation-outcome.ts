@@ -1,12 +1,12 @@
-import type { Statistics } from '../../metrics/statistics/statistics.js';
-import { NOT_SIMULATED } from '../../plugin/check-names.js';
-import type { Position, Scenario } from '../../scenario/scenario.js';
-import type { Scope } from '../../verdicts/table.js';
-import type { PercentileInterval } from '../expectation-result.js';
-import { STEPS } from '../steps/example-error.js';
-import type { Evidence } from '../sweep/evidence.js';
-import { seedCount } from '../sweep/wording.js';
-import { type Fact, IN_REASON } from '../verdict/facts.js';
+import type { Statistics } from '../../metrics/statistics/statistics.ts';
+import { NOT_SIMULATED } from '../../plugin/check-names.ts';
+import type { Position, Scenario } from '../../scenario/scenario.ts';
+import type { Scope } from '../../verdicts/table.ts';
+import type { PercentileInterval } from '../expectation-result.ts';
+import { STEPS } from '../steps/example-error.ts';
+import type { Evidence } from '../sweep/evidence.ts';
+import { seedCount } from '../sweep/wording.ts';
+import { type Fact, IN_REASON } from '../verdict/facts.ts';
 
 export interface Case {
   readonly scenario: Scenario;

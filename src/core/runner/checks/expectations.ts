@@ -1,28 +1,28 @@
-import { type Bound, figure, lowerLimit, shareRoundedUp, span } from '../../base/text/quantities.js';
-import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
-import { estimatedMeanOf, metricNamed } from '../../metrics/metric.js';
-import { DECISION_TIME, decidesOnce, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
-import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
-import { wilsonInterval } from '../../metrics/statistics/intervals.js';
-import type { Statistics } from '../../metrics/statistics/statistics.js';
-import { NOT_REACHED, whyCensored } from '../../metrics/statistics/statistics.js';
-import type { MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
-import { countSeeds } from '../../scenario/sections/seeds.js';
-import type { Scope } from '../../verdicts/table.js';
-import type { ExpectationResult } from '../expectation-result.js';
-import { pluginOf } from '../plugin.js';
-import type { Counts } from '../run-result.js';
-import { deadlineName, inapplicableIn } from '../sweep/drill-checks.js';
-import type { ExaminedTotals } from '../sweep/examined-totals.js';
-import { howToDecide, intervalOf, possibleValues, tooFewSeeds } from '../sweep/uncertainty.js';
-import { seedCount } from '../sweep/wording.js';
-import { type Fact, IN_REASON, textOf, unmetVerdict } from '../verdict/facts.js';
-import { isPart } from '../verdict/scope.js';
-import { needsHistory } from './check-traits.js';
-import { compareWithBound, statisticOf } from './compare-with-bound.js';
-import { checkEventually } from './eventually.js';
-import { isOptional, total } from './examined.js';
+import { type Bound, figure, lowerLimit, shareRoundedUp, span } from '../../base/text/quantities.ts';
+import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.ts';
+import { DETECTION_TIME } from '../../metrics/leadership/detection.ts';
+import { estimatedMeanOf, metricNamed } from '../../metrics/metric.ts';
+import { DECISION_TIME, decidesOnce, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.ts';
+import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.ts';
+import { wilsonInterval } from '../../metrics/statistics/intervals.ts';
+import type { Statistics } from '../../metrics/statistics/statistics.ts';
+import { NOT_REACHED, whyCensored } from '../../metrics/statistics/statistics.ts';
+import type { MetricExpectation, Position, Scenario } from '../../scenario/scenario.ts';
+import { countSeeds } from '../../scenario/sections/seeds.ts';
+import type { Scope } from '../../verdicts/table.ts';
+import type { ExpectationResult } from '../expectation-result.ts';
+import { pluginOf } from '../plugin.ts';
+import type { Counts } from '../run-result.ts';
+import { deadlineName, inapplicableIn } from '../sweep/drill-checks.ts';
+import type { ExaminedTotals } from '../sweep/examined-totals.ts';
+import { howToDecide, intervalOf, possibleValues, tooFewSeeds } from '../sweep/uncertainty.ts';
+import { seedCount } from '../sweep/wording.ts';
+import { type Fact, IN_REASON, textOf, unmetVerdict } from '../verdict/facts.ts';
+import { isPart } from '../verdict/scope.ts';
+import { needsHistory } from './check-traits.ts';
+import { compareWithBound, statisticOf } from './compare-with-bound.ts';
+import { checkEventually } from './eventually.ts';
+import { isOptional, total } from './examined.ts';
 import {
   type Case,
   ENDED_EARLY,
@@ -32,7 +32,7 @@ import {
   KNOWN,
   nothingToCheck,
   undecidedIn,
-} from './expectation-outcome.js';
+} from './expectation-outcome.ts';
 
 const LEFT_TO_OTHER_DRILLS: ExpectationOutcome = { kind: 'no-bound', message: 'nothing to check in this drill' };
 

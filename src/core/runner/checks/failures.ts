@@ -1,16 +1,16 @@
-import { causeOfException } from '../../base/text/causes.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
-import { isBuiltIn, type Violation } from '../../checkers/property.js';
-import { NOT_SIMULATED } from '../../plugin/check-names.js';
-import { describeCurrentEvent } from '../../sim/events/describe-event.js';
-import type { ObservedRun } from '../observed-run.js';
-import { stackWithinRun } from '../stack.js';
-import { ExampleError, STEPS } from '../steps/example-error.js';
-import { isUndecided } from '../verdict/seed-facts.js';
-import type { RecordedViolation } from './check-log.js';
-import type { Observers } from './observers.js';
-import type { ProgramFailure } from './program-checks.js';
+import { causeOfException } from '../../base/text/causes.ts';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { ConvergesOnError } from '../../checkers/liveness/same-state.ts';
+import { isBuiltIn, type Violation } from '../../checkers/property.ts';
+import { NOT_SIMULATED } from '../../plugin/check-names.ts';
+import { describeCurrentEvent } from '../../sim/events/describe-event.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { stackWithinRun } from '../stack.ts';
+import { ExampleError, STEPS } from '../steps/example-error.ts';
+import { isUndecided } from '../verdict/seed-facts.ts';
+import type { RecordedViolation } from './check-log.ts';
+import type { Observers } from './observers.ts';
+import type { ProgramFailure } from './program-checks.ts';
 
 /** Records the exception that has ended a run. */
 export function reportException(error: unknown, run: ObservedRun): void {

@@ -1,14 +1,14 @@
 // Failures with the same property and the same cause are one finding. A scenario can list findings as known.
 
-import { withoutSecrets } from '../../base/text/secrets.js';
-import { withoutNumbers } from '../../base/text/without-numbers.js';
-import { livenessProperties } from '../../checkers/liveness/registry.js';
-import { genericProperties } from '../../checkers/registry.js';
-import { TESTS } from '../../plugin/check-names.js';
-import type { Expectations } from '../../scenario/scenario.js';
-import { findingName } from '../../verdicts/verdicts.js';
-import type { RunResult, RunViolation } from '../run-result.js';
-import { SeedTally } from '../sweep/seed-tally.js';
+import { withoutSecrets } from '../../base/text/secrets.ts';
+import { withoutNumbers } from '../../base/text/without-numbers.ts';
+import { livenessProperties } from '../../checkers/liveness/registry.ts';
+import { genericProperties } from '../../checkers/registry.ts';
+import { TESTS } from '../../plugin/check-names.ts';
+import type { Expectations } from '../../scenario/scenario.ts';
+import { findingName } from '../../verdicts/verdicts.ts';
+import type { RunResult, RunViolation } from '../run-result.ts';
+import { SeedTally } from '../sweep/seed-tally.ts';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 

@@ -1,9 +1,9 @@
-import { checkLinearizability } from '../../checkers/linearizability/index.js';
-import { namesOf } from '../../histories/operation-events.js';
-import { recogniseModel } from '../../histories/recognise.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { History } from '../../workloads/history.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
+import { checkLinearizability } from '../../checkers/linearizability/index.ts';
+import { namesOf } from '../../histories/operation-events.ts';
+import { recogniseModel } from '../../histories/recognise.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { History } from '../../workloads/history.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
 
 /** Whether programs report operations whose results the scenario neither checks nor declares to be unchecked. */
 export function lacksWorkload({ clients, expect }: Scenario): boolean {

@@ -1,11 +1,11 @@
-import type { Episode } from '../../faults/episode.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
+import type { Episode } from '../../faults/episode.ts';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
 
 /** Notices if the first fault of a run strikes a cluster that is still starting. */
 export class FormationWatch implements Listener, FaultWatcher {

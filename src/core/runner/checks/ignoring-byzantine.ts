@@ -1,7 +1,7 @@
-import type { Feeds, Listener } from '../../sim/listening/listener.js';
-import { callbackNames } from '../../sim/listening/listener-index.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { Feeds, Listener } from '../../sim/listening/listener.ts';
+import { callbackNames } from '../../sim/listening/listener-index.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** The callbacks that report engine events, which are trustworthy even for a Byzantine node. */
 const ENGINE_CALLBACKS: readonly string[] = [

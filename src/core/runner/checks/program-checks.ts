@@ -1,8 +1,8 @@
-import type { Violation } from '../../checkers/property.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { RunResult } from '../run-result.js';
+import type { Violation } from '../../checkers/property.ts';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { RunResult } from '../run-result.ts';
 
 /** The checks that a plugin adds to one run, in the order in which the runner uses them. None of them changes the run. */
 export interface ProgramChecks {

@@ -1,17 +1,17 @@
-import { rethrowIfInternal } from '../../base/assert.js';
-import { isBuiltIn, type PropertyContext, type PropertyDefinition, type Violation } from '../../checkers/property.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { World } from '../../sim/world.js';
-import type { FactKind } from '../../verdicts/table.js';
-import { Ledger } from '../liveness/ledger.js';
-import { promisedObligation } from '../liveness/obligation.js';
-import { stackWithinRun } from '../stack.js';
-import { isUndecided } from '../verdict/seed-facts.js';
-import { CheckLog, type RecordedViolation } from './check-log.js';
-import { isSameFinding } from './findings.js';
-import { contextOf, type Watched } from './property-context.js';
-import { RunningProperty } from './running-property.js';
-import { checkListenerMethods, UserListener } from './user-listener.js';
+import { rethrowIfInternal } from '../../base/assert.ts';
+import { isBuiltIn, type PropertyContext, type PropertyDefinition, type Violation } from '../../checkers/property.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { World } from '../../sim/world.ts';
+import type { FactKind } from '../../verdicts/table.ts';
+import { Ledger } from '../liveness/ledger.ts';
+import { promisedObligation } from '../liveness/obligation.ts';
+import { stackWithinRun } from '../stack.ts';
+import { isUndecided } from '../verdict/seed-facts.ts';
+import { CheckLog, type RecordedViolation } from './check-log.ts';
+import { isSameFinding } from './findings.ts';
+import { contextOf, type Watched } from './property-context.ts';
+import { RunningProperty } from './running-property.ts';
+import { checkListenerMethods, UserListener } from './user-listener.ts';
 
 /** The facts that a property reports again if its final check is repeated. */
 const REPORTED_BY_PROPERTIES: readonly FactKind[] = ['undecided', 'not-covered'];

@@ -1,10 +1,10 @@
 // Builds the context through which a safety property sees a run and reports on it.
-import type { PropertyContext, Violation } from '../../checkers/property.js';
-import type { NodeId } from '../../sim/message.js';
-import type { HistoryRecorder } from '../../workloads/history-recorder.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import type { CheckLog, TimersOf } from './check-log.js';
-import type { RunningProperty } from './running-property.js';
+import type { PropertyContext, Violation } from '../../checkers/property.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { HistoryRecorder } from '../../workloads/history-recorder.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { CheckLog, TimersOf } from './check-log.ts';
+import type { RunningProperty } from './running-property.ts';
 
 const INTERNALS = Symbol('internals');
 

@@ -1,6 +1,6 @@
 // Finds probable mistakes in the safety properties that users have written.
-import { customCallbacks } from '../../sim/listening/listener.js';
-import type { PropertyChecker } from './property-checker.js';
+import { customCallbacks } from '../../sim/listening/listener.ts';
+import type { PropertyChecker } from './property-checker.ts';
 
 export interface Mistake {
   readonly property: string;

@@ -1,6 +1,6 @@
-import { instant } from '../../base/text/quantities.js';
-import { MOST_EVENTS } from '../../scenario/size.js';
-import type { Microseconds } from '../../sim/message.js';
+import { instant } from '../../base/text/quantities.ts';
+import { MOST_EVENTS } from '../../scenario/size.ts';
+import type { Microseconds } from '../../sim/message.ts';
 
 /** If more than this number of events occur at one instant, virtual time is assumed to have stopped advancing. */
 const EVENTS_AT_ONE_INSTANT = 200_000;

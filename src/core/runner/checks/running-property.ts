@@ -1,8 +1,8 @@
-import { nearest } from '../../base/text/nearest.js';
-import { type PropertyDefinition, RESPONSES } from '../../checkers/property.js';
-import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
-import { callbackNames } from '../../sim/listening/listener-index.js';
-import type { UserListener } from './user-listener.js';
+import { nearest } from '../../base/text/nearest.ts';
+import { type PropertyDefinition, RESPONSES } from '../../checkers/property.ts';
+import { customCallbacks, type Listener } from '../../sim/listening/listener.ts';
+import { callbackNames } from '../../sim/listening/listener-index.ts';
+import type { UserListener } from './user-listener.ts';
 
 /** Returns the key that is used to count how often nodes enter a role. */
 export function entering(role: string): string {

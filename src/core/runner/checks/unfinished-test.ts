@@ -1,5 +1,5 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import type { ProgramEnd } from '../run-result.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { ProgramEnd } from '../run-result.ts';
 
 /** Explains why a seed with this unfinished test is not counted as passed. */
 export function whyUnfinished({ node, role, where, endedBy }: ProgramEnd, { run }: Pick<Scenario, 'run'>): string {

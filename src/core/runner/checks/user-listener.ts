@@ -1,5 +1,5 @@
-import { type Listener, unknownCallbacks } from '../../sim/listening/listener.js';
-import { callbackNames } from '../../sim/listening/listener-index.js';
+import { type Listener, unknownCallbacks } from '../../sim/listening/listener.ts';
+import { callbackNames } from '../../sim/listening/listener-index.ts';
 
 type Callback = ((...args: unknown[]) => unknown) & { readonly [Symbol.toStringTag]?: string };
 

@@ -1,11 +1,11 @@
-import { assert } from '../../base/assert.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { type Row, type Scope, table } from '../../verdicts/table.js';
-import type { Diagnostic } from '../diagnostic.js';
-import type { RunResult } from '../run-result.js';
-import { whichSeeds } from '../sweep/wording.js';
-import { diagnosticWith } from '../verdict/facts.js';
-import type { AnyRule, Finding, Tally } from './rule.js';
+import { assert } from '../../base/assert.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type Row, type Scope, table } from '../../verdicts/table.ts';
+import type { Diagnostic } from '../diagnostic.ts';
+import type { RunResult } from '../run-result.ts';
+import { whichSeeds } from '../sweep/wording.ts';
+import { diagnosticWith } from '../verdict/facts.ts';
+import type { AnyRule, Finding, Tally } from './rule.ts';
 
 const sharedKinds: Readonly<Record<string, Row>> = table;
 

@@ -1,12 +1,12 @@
 // A rule finds one kind of doubt about a result. It first states its findings as data, and words them separately.
-import type { Scenario } from '../../scenario/scenario.js';
-import type { InconclusiveKind } from '../../verdicts/kinds.js';
-import type { FactKind, Row, Scope } from '../../verdicts/table.js';
-import type { ScenarioResult } from '../result.js';
-import type { RunResult } from '../run-result.js';
-import type { Swept } from '../sweep/control-variants.js';
-import type { whichSeeds } from '../sweep/wording.js';
-import type { FactDetails } from '../verdict/facts.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { InconclusiveKind } from '../../verdicts/kinds.ts';
+import type { FactKind, Row, Scope } from '../../verdicts/table.ts';
+import type { ScenarioResult } from '../result.ts';
+import type { RunResult } from '../run-result.ts';
+import type { Swept } from '../sweep/control-variants.ts';
+import type { whichSeeds } from '../sweep/wording.ts';
+import type { FactDetails } from '../verdict/facts.ts';
 
 /** What a sweep knows once its seeds have run and its expectations have been checked. */
 export interface Totals

@@ -1,10 +1,10 @@
 // Derives what several rules need to know about the checks of a sweep.
-import { progress } from '../../checkers/liveness/progress.js';
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
-import { total } from '../checks/examined.js';
-import type { ExpectationResult } from '../expectation-result.js';
-import { isPart } from '../verdict/scope.js';
-import type { Totals } from './rule.js';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
+import { total } from '../checks/examined.ts';
+import type { ExpectationResult } from '../expectation-result.ts';
+import { isPart } from '../verdict/scope.ts';
+import type { Totals } from './rule.ts';
 
 type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds'>;
 

@@ -1,8 +1,8 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { Answer } from '../liveness/ledger.js';
-import type { Interruptible } from '../turns.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import type { ExtraTime } from './extra-time.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Answer } from '../liveness/ledger.ts';
+import type { Interruptible } from '../turns.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { ExtraTime } from './extra-time.ts';
 
 /** Something that a system must reach after the faults. */
 export interface Goal {

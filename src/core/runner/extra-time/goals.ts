@@ -1,21 +1,21 @@
 // The goals of the extra time, and the loop that pursues them, as TigerBeetle's VOPR does after it has healed its cluster.
 // A goal that the run has already reached takes no time.
 
-import { instant } from '../../base/text/quantities.js';
-import { waiveStall } from '../checks/failures.js';
-import { isFailure } from '../liveness/judge.js';
-import type { Answer } from '../liveness/ledger.js';
-import type { PluginRun } from '../plugin.js';
-import type { Interruptible } from '../turns.js';
-import type { ExtraTime } from './extra-time.js';
-import type { Goal } from './goal.js';
-import { deploymentsFinish } from './goals/deployments.js';
-import { finalReadsComplete, hasNewFinalReads, OF_FINAL_READS, replicasRepair } from './goals/final-reads.js';
-import { missedLimitsRecover } from './goals/missed-limits.js';
-import { operationsWork } from './goals/operations.js';
-import { propertiesHold } from './goals/properties.js';
-import { readsAreFresh } from './goals/stale-reads.js';
-import { crashIsNoticed } from './goals/unnoticed-crash.js';
+import { instant } from '../../base/text/quantities.ts';
+import { waiveStall } from '../checks/failures.ts';
+import { isFailure } from '../liveness/judge.ts';
+import type { Answer } from '../liveness/ledger.ts';
+import type { PluginRun } from '../plugin.ts';
+import type { Interruptible } from '../turns.ts';
+import type { ExtraTime } from './extra-time.ts';
+import type { Goal } from './goal.ts';
+import { deploymentsFinish } from './goals/deployments.ts';
+import { finalReadsComplete, hasNewFinalReads, OF_FINAL_READS, replicasRepair } from './goals/final-reads.ts';
+import { missedLimitsRecover } from './goals/missed-limits.ts';
+import { operationsWork } from './goals/operations.ts';
+import { propertiesHold } from './goals/properties.ts';
+import { readsAreFresh } from './goals/stale-reads.ts';
+import { crashIsNoticed } from './goals/unnoticed-crash.ts';
 
 function goalsOf(run: ExtraTime, pluginRun: PluginRun | null): readonly Goal[] {
   return [

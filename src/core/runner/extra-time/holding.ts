@@ -1,14 +1,14 @@
 // Waits in the extra time until one liveness property holds. A deadline sees only one instant, so a property that can
 // break again must also last.
 
-import { duration } from '../../base/text/quantities.js';
-import { AllTheSame } from '../../checkers/liveness/converged.js';
-import type { WindowOutcome } from '../../checkers/liveness/monitor.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Check } from '../liveness/checks.js';
-import type { Interruptible } from '../turns.js';
-import type { ExtraTime } from './extra-time.js';
-import { continueUntil } from './goal.js';
+import { duration } from '../../base/text/quantities.ts';
+import { AllTheSame } from '../../checkers/liveness/converged.ts';
+import type { WindowOutcome } from '../../checkers/liveness/monitor.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Check } from '../liveness/checks.ts';
+import type { Interruptible } from '../turns.ts';
+import type { ExtraTime } from './extra-time.ts';
+import { continueUntil } from './goal.ts';
 
 /** What is open at the end of a run usually needs one round trip, so its first window is this part of a recovery period. */
 const FIRST_WINDOW = 1 / 32;

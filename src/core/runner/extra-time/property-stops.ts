@@ -1,20 +1,20 @@
 // The evidence and the message about a liveness property other than `progress` that never holds.
 
-import { onlyUsesDetector } from '../../checkers/liveness/eventual-strong-accuracy.js';
-import type { Late } from '../../checkers/liveness/monitor.js';
-import { oneLeader } from '../../checkers/liveness/one-leader.js';
-import type { LivenessProperty } from '../../checkers/liveness/property.js';
-import { isBuiltIn } from '../../checkers/property.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { livenessChecks } from '../../scenario/liveness-checks.js';
-import type { MayStop, Scenario } from '../../scenario/scenario.js';
-import type { NodeId } from '../../sim/message.js';
-import type { Snapshot } from '../checks/check-log.js';
-import { type Check, isDerived } from '../liveness/checks.js';
-import type { Answer } from '../liveness/ledger.js';
-import type { Obligation, ObligationRecord, Stop, Tolerance } from '../liveness/obligation.js';
-import type { ExtraTime } from './extra-time.js';
-import { continuedUntil, explanationOf, waiverOf } from './stop-wording.js';
+import { onlyUsesDetector } from '../../checkers/liveness/eventual-strong-accuracy.ts';
+import type { Late } from '../../checkers/liveness/monitor.ts';
+import { oneLeader } from '../../checkers/liveness/one-leader.ts';
+import type { LivenessProperty } from '../../checkers/liveness/property.ts';
+import { isBuiltIn } from '../../checkers/property.ts';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import { livenessChecks } from '../../scenario/liveness-checks.ts';
+import type { MayStop, Scenario } from '../../scenario/scenario.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { Snapshot } from '../checks/check-log.ts';
+import { type Check, isDerived } from '../liveness/checks.ts';
+import type { Answer } from '../liveness/ledger.ts';
+import type { Obligation, ObligationRecord, Stop, Tolerance } from '../liveness/obligation.ts';
+import type { ExtraTime } from './extra-time.ts';
+import { continuedUntil, explanationOf, waiverOf } from './stop-wording.ts';
 
 /** @param nodes the nodes that the property's monitor blames */
 export function recordOfStop(run: ExtraTime, check: Check, nodes: readonly NodeId[]): ObligationRecord {

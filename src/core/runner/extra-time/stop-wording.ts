@@ -1,23 +1,23 @@
 // The messages about something that never works again.
 
-import { instant, span } from '../../base/text/quantities.js';
-import { asDuration } from '../../base/text/written-durations.js';
-import { beyondTolerance, notChecked } from '../../checkers/liveness/not-checked.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { losesAtRandom } from '../../scenario/loses-messages.js';
-import type { EventuallyExpectation, MayStop } from '../../scenario/scenario.js';
-import { afterText } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Snapshot } from '../checks/check-log.js';
-import type { Check } from '../liveness/checks.js';
-import { isFailure, judge } from '../liveness/judge.js';
-import type { Answer } from '../liveness/ledger.js';
-import { timesOf } from '../liveness/ledger-totals.js';
-import { evidenceOf, type ObligationRecord, type Stop } from '../liveness/obligation.js';
-import { excessOf } from '../liveness/tolerance.js';
-import type { ExtraTime } from './extra-time.js';
-import { extentOf, includes, type OperationGroup } from './operations/groups.js';
+import { instant, span } from '../../base/text/quantities.ts';
+import { asDuration } from '../../base/text/written-durations.ts';
+import { beyondTolerance, notChecked } from '../../checkers/liveness/not-checked.ts';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { losesAtRandom } from '../../scenario/loses-messages.ts';
+import type { EventuallyExpectation, MayStop } from '../../scenario/scenario.ts';
+import { afterText } from '../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Snapshot } from '../checks/check-log.ts';
+import type { Check } from '../liveness/checks.ts';
+import { isFailure, judge } from '../liveness/judge.ts';
+import type { Answer } from '../liveness/ledger.ts';
+import { timesOf } from '../liveness/ledger-totals.ts';
+import { evidenceOf, type ObligationRecord, type Stop } from '../liveness/obligation.ts';
+import { excessOf } from '../liveness/tolerance.ts';
+import type { ExtraTime } from './extra-time.ts';
+import { extentOf, includes, type OperationGroup } from './operations/groups.ts';
 
 export interface StoppedGroup extends ObligationRecord {
   readonly group: OperationGroup;

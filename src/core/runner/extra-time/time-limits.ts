@@ -1,17 +1,17 @@
-import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
-import { progress } from '../../checkers/liveness/progress.js';
-import { usualWithinUs } from '../../checkers/liveness/property.js';
-import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
+import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { usualWithinUs } from '../../checkers/liveness/property.ts';
+import { strongCompleteness } from '../../checkers/liveness/strong-completeness.ts';
 import {
   durationOptionsOf,
   LONGEST_WAIT_US,
   recoveryAllowanceUs,
   TIMEOUTS_PER_RECOVERY,
-} from '../../scenario/recovery-allowance.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Simulation } from '../../sim/simulation.js';
-import { replicasOf } from '../replicas.js';
+} from '../../scenario/recovery-allowance.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { replicasOf } from '../replicas.ts';
 
 /** The virtual time that the goals of one seed may take. */
 export interface TimeLimits {

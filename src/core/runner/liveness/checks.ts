@@ -1,14 +1,14 @@
-import { AllTheSame } from '../../checkers/liveness/converged.js';
-import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import { progress } from '../../checkers/liveness/progress.js';
-import type { LivenessProperty } from '../../checkers/liveness/property.js';
-import type { EventuallyExpectation } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { CheckLog } from '../checks/check-log.js';
-import { idleFact, isStop, type SeedFact } from '../verdict/seed-facts.js';
-import { leftOutBy } from './left-out.js';
-import type { Obligation } from './obligation.js';
+import { AllTheSame } from '../../checkers/liveness/converged.ts';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
+import type { LivenessProperty } from '../../checkers/liveness/property.ts';
+import type { EventuallyExpectation } from '../../scenario/scenario.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { CheckLog } from '../checks/check-log.ts';
+import { idleFact, isStop, type SeedFact } from '../verdict/seed-facts.ts';
+import { leftOutBy } from './left-out.ts';
+import type { Obligation } from './obligation.ts';
 
 /** An entry of `eventually`, with the property that it names and the monitor that checks it in this run. */
 export interface Check {

@@ -1,13 +1,13 @@
 // What a seed reports about the deadlines that it has not met.
 
-import { duration, instant } from '../../base/text/quantities.js';
-import { isBuiltIn, type Violation } from '../../checkers/property.js';
-import { describeFault } from '../../faults/describe-fault.js';
-import type { Microseconds } from '../../sim/message.js';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
-import { type Deadline, type EndedDeadline, isPostponed, isTrial, type Missed } from './deadline.js';
-import { judge, type Result } from './judge.js';
-import { hasEvidence } from './obligation.js';
+import { duration, instant } from '../../base/text/quantities.ts';
+import { isBuiltIn, type Violation } from '../../checkers/property.ts';
+import { describeFault } from '../../faults/describe-fault.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
+import { type Deadline, type EndedDeadline, isPostponed, isTrial, type Missed } from './deadline.ts';
+import { judge, type Result } from './judge.ts';
+import { hasEvidence } from './obligation.ts';
 
 /** @param hasViolation a seed that has found a violation, even an expected one, needs no advice on how to find more */
 export function deadlineFacts(ended: readonly EndedDeadline[], hasViolation: boolean): readonly SeedFact[] {

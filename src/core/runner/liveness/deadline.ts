@@ -1,14 +1,14 @@
 // What can be seen of a deadline when it ends. `OpenDeadlines` decides when to look, and `EndedDeadlines` enters the
 // evidence in the ledger.
 
-import type { Late, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import { Progress } from '../../checkers/liveness/progress.js';
-import { isBuiltIn } from '../../checkers/property.js';
-import type { Episode } from '../../faults/episode.js';
-import { hasDefaultLimit } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Check, Checks } from './checks.js';
-import type { LedgerRecord } from './ledger.js';
+import type { Late, Window, WindowOutcome } from '../../checkers/liveness/monitor.ts';
+import { Progress } from '../../checkers/liveness/progress.ts';
+import { isBuiltIn } from '../../checkers/property.ts';
+import type { Episode } from '../../faults/episode.ts';
+import { hasDefaultLimit } from '../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Check, Checks } from './checks.ts';
+import type { LedgerRecord } from './ledger.ts';
 
 export interface Deadline {
   readonly check: Check;

@@ -1,13 +1,13 @@
-import { StrongCompleteness } from '../../checkers/liveness/strong-completeness.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { Checks } from './checks.js';
-import { type Deadline, type EndedDeadline, type Ending, endingIfLate, isTrial, type Missed } from './deadline.js';
-import { violationOf } from './deadline-facts.js';
-import { isFailure, judge } from './judge.js';
-import type { Ledger } from './ledger.js';
-import type { RecentFaults } from './recent-faults.js';
+import { StrongCompleteness } from '../../checkers/liveness/strong-completeness.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { Checks } from './checks.ts';
+import { type Deadline, type EndedDeadline, type Ending, endingIfLate, isTrial, type Missed } from './deadline.ts';
+import { violationOf } from './deadline-facts.ts';
+import { isFailure, judge } from './judge.ts';
+import type { Ledger } from './ledger.ts';
+import type { RecentFaults } from './recent-faults.ts';
 
 /** A deadline that was met, and whose property must continue to hold. */
 interface LastingDeadline extends EndedDeadline {

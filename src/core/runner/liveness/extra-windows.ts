@@ -1,8 +1,8 @@
-import type { Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import { OneLeader } from '../../checkers/liveness/one-leader.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { Check, Checks } from './checks.js';
+import type { Window, WindowOutcome } from '../../checkers/liveness/monitor.ts';
+import { OneLeader } from '../../checkers/liveness/one-leader.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { Check, Checks } from './checks.ts';
 
 /**
  * The windows that have no deadline. The extra time ends them, and returns the outcomes as evidence.

@@ -1,7 +1,7 @@
 // The rule for liveness. test/core/runner/verdict/judge.test.ts describes the rows, and docs/reference/liveness.md the common ones.
 
-import { type FactKind, severityOf } from '../../verdicts/table.js';
-import { evidenceOf, hasEvidence, type ObligationEvidence, type ObligationRecord } from './obligation.js';
+import { type FactKind, severityOf } from '../../verdicts/table.ts';
+import { evidenceOf, hasEvidence, type ObligationEvidence, type ObligationRecord } from './obligation.ts';
 
 /** The results that are no fact of their own. The counts of deadlines, or another fact, show them. */
 const SILENT_RESULTS = [

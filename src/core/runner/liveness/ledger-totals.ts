@@ -1,10 +1,10 @@
 // The times and counts of a run's result, as read from its ledger.
 
-import type { Scenario } from '../../scenario/scenario.js';
-import type { RunResult, RunViolation } from '../run-result.js';
-import { judge, type Result } from './judge.js';
-import type { Ledger } from './ledger.js';
-import { evidenceOf, hasEvidence, type ObligationRecord } from './obligation.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { RunResult, RunViolation } from '../run-result.ts';
+import { judge, type Result } from './judge.ts';
+import type { Ledger } from './ledger.ts';
+import { evidenceOf, hasEvidence, type ObligationRecord } from './obligation.ts';
 
 function recordsOf({ records }: Ledger, index: number): readonly ObligationRecord[] {
   return records.filter(({ obligation }) => obligation.index === index);

@@ -1,9 +1,9 @@
-import type { Window } from '../../checkers/liveness/monitor.js';
-import type { Violation } from '../../checkers/property.js';
-import type { CheckLog, RecordedViolation, ReportedFact } from '../checks/check-log.js';
-import { isSameFinding } from '../checks/findings.js';
-import { isFact, judge, type Result } from './judge.js';
-import { evidenceOf, type Obligation, type ObligationEvidence, type ObligationRecord } from './obligation.js';
+import type { Window } from '../../checkers/liveness/monitor.ts';
+import type { Violation } from '../../checkers/property.ts';
+import type { CheckLog, RecordedViolation, ReportedFact } from '../checks/check-log.ts';
+import { isSameFinding } from '../checks/findings.ts';
+import { isFact, judge, type Result } from './judge.ts';
+import { evidenceOf, type Obligation, type ObligationEvidence, type ObligationRecord } from './obligation.ts';
 
 /** A record in the ledger. Only the ledger appends to it. */
 export interface LedgerRecord extends ObligationRecord {

@@ -1,12 +1,12 @@
 // A permanent fault can leave a node running, but out of reach. Liveness does not apply to that node, and a pass says so.
-import { allDecided } from '../../checkers/liveness/all-decided.js';
-import { converged } from '../../checkers/liveness/converged.js';
-import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
-import { areInTouch } from '../../checkers/liveness/in-touch.js';
-import { notChecked } from '../../checkers/liveness/not-checked.js';
-import { progress } from '../../checkers/liveness/progress.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import { allDecided } from '../../checkers/liveness/all-decided.ts';
+import { converged } from '../../checkers/liveness/converged.ts';
+import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.ts';
+import { areInTouch } from '../../checkers/liveness/in-touch.ts';
+import { notChecked } from '../../checkers/liveness/not-checked.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** Returns the note on the running nodes that a property leaves out at this moment, or null if there are none. */
 export function leftOutBy(property: string, world: World, remaining: World): string | null {

@@ -1,25 +1,25 @@
-import { MembersChanged } from '../../checkers/liveness/members-changed.js';
-import { progress } from '../../checkers/liveness/progress.js';
-import type { Episode } from '../../faults/episode.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import { faultOf } from '../../faults/traits.js';
-import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
-import { hasDeadline } from '../../scenario/sections/eventually.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import { isReflectedIn } from '../../sim/membership.js';
-import type { World } from '../../sim/world.js';
-import type { PropertyChecker } from '../checks/property-checker.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import { Checks, isDerived } from './checks.js';
-import { deadlineFacts, unwatchedFact } from './deadline-facts.js';
-import { EndedDeadlines } from './ended-deadlines.js';
-import { ExtraWindows } from './extra-windows.js';
-import { monitorsOf } from './monitors.js';
-import { OpenDeadlines } from './open-deadlines.js';
-import { hasPermanentFault } from './permanent-faults.js';
-import { RecentFaults } from './recent-faults.js';
-import { Restarts } from './restarts.js';
-import { Waivers } from './waivers.js';
+import { MembersChanged } from '../../checkers/liveness/members-changed.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
+import type { Episode } from '../../faults/episode.ts';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import { faultOf } from '../../faults/traits.ts';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.ts';
+import { hasDeadline } from '../../scenario/sections/eventually.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import { isReflectedIn } from '../../sim/membership.ts';
+import type { World } from '../../sim/world.ts';
+import type { PropertyChecker } from '../checks/property-checker.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
+import { Checks, isDerived } from './checks.ts';
+import { deadlineFacts, unwatchedFact } from './deadline-facts.ts';
+import { EndedDeadlines } from './ended-deadlines.ts';
+import { ExtraWindows } from './extra-windows.ts';
+import { monitorsOf } from './monitors.ts';
+import { OpenDeadlines } from './open-deadlines.ts';
+import { hasPermanentFault } from './permanent-faults.ts';
+import { RecentFaults } from './recent-faults.ts';
+import { Restarts } from './restarts.ts';
+import { Waivers } from './waivers.ts';
 
 /**
  * Connects the entries of `eventually` to the phases and the faults of a run.

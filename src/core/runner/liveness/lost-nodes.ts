@@ -1,9 +1,9 @@
-import type { Episode } from '../../faults/episode.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import { reachesMajority } from '../../faults/reach.js';
-import { faultOf, takesOut } from '../../faults/traits.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { Episode } from '../../faults/episode.ts';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import { reachesMajority } from '../../faults/reach.ts';
+import { faultOf, takesOut } from '../../faults/traits.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /**
  * Tracks the servers and clients that a `for: forever` fault has crashed, paused, or cut off from a majority of the

@@ -1,8 +1,8 @@
 // The data of liveness: what must come to hold, and the evidence about it. `judge.ts` says what that evidence means.
 
-import type { Scenario } from '../../scenario/scenario.js';
-import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../sim/message.ts';
 
 /** Something that must come to hold: a property by one of its deadlines, or a part of the service in the long run. */
 export interface Obligation {

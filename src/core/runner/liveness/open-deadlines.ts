@@ -1,17 +1,17 @@
-import { assert } from '../../base/assert.js';
-import type { Window } from '../../checkers/liveness/monitor.js';
-import { isBuiltIn } from '../../checkers/property.js';
-import type { Episode } from '../../faults/episode.js';
-import type { EventuallyExpectation } from '../../scenario/scenario.js';
-import { hasDeadline, hasDefaultLimit } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import type { Check, Checks } from './checks.js';
-import { type Deadline, type Ending, endingWhenDue, endingWhenRunEnds, isPostponed, isTrial } from './deadline.js';
-import { sharedWindowFact } from './deadline-facts.js';
-import type { EndedDeadlines } from './ended-deadlines.js';
-import type { Restarts } from './restarts.js';
+import { assert } from '../../base/assert.ts';
+import type { Window } from '../../checkers/liveness/monitor.ts';
+import { isBuiltIn } from '../../checkers/property.ts';
+import type { Episode } from '../../faults/episode.ts';
+import type { EventuallyExpectation } from '../../scenario/scenario.ts';
+import { hasDeadline, hasDefaultLimit } from '../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { Check, Checks } from './checks.ts';
+import { type Deadline, type Ending, endingWhenDue, endingWhenRunEnds, isPostponed, isTrial } from './deadline.ts';
+import { sharedWindowFact } from './deadline-facts.ts';
+import type { EndedDeadlines } from './ended-deadlines.ts';
+import type { Restarts } from './restarts.ts';
 
 /** Holds the deadlines that have not ended yet, and ends each of them exactly once. */
 export class OpenDeadlines {

@@ -1,6 +1,6 @@
-import type { FaultEntry, NemesisEntry } from '../../faults/fault.js';
-import { faultOf } from '../../faults/traits.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { FaultEntry, NemesisEntry } from '../../faults/fault.ts';
+import { faultOf } from '../../faults/traits.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Whether the effect of a fault outlasts the run. */
 export function isPermanent(entry: FaultEntry | NemesisEntry, isEndless: boolean): boolean {

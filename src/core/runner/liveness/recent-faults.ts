@@ -1,18 +1,18 @@
-import { span } from '../../base/text/quantities.js';
-import { asDuration } from '../../base/text/written-durations.js';
-import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
-import { usualWithinUs } from '../../checkers/liveness/property.js';
-import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
-import type { Episode } from '../../faults/episode.js';
-import { faultOf, keepsDown } from '../../faults/traits.js';
-import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
-import { isLossyLink } from '../../scenario/loses-messages.js';
-import { deadlineAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../scenario/recovery-allowance.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { Deadline } from './deadline.js';
+import { span } from '../../base/text/quantities.ts';
+import { asDuration } from '../../base/text/written-durations.ts';
+import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.ts';
+import { usualWithinUs } from '../../checkers/liveness/property.ts';
+import { strongCompleteness } from '../../checkers/liveness/strong-completeness.ts';
+import type { Episode } from '../../faults/episode.ts';
+import { faultOf, keepsDown } from '../../faults/traits.ts';
+import { DETECTION_TIME } from '../../metrics/leadership/detection.ts';
+import { isLossyLink } from '../../scenario/loses-messages.ts';
+import { deadlineAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../scenario/recovery-allowance.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { Deadline } from './deadline.ts';
 
 /** Remembers the latest faults and restarts, because they may rightly break a property for a while. */
 export class RecentFaults implements Listener {

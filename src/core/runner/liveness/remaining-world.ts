@@ -1,6 +1,6 @@
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { LostNodes } from './lost-nodes.js';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { LostNodes } from './lost-nodes.ts';
 
 /**
  * A view of the cluster that excludes permanently failed nodes and Byzantine nodes. Liveness properties are checked

@@ -1,13 +1,13 @@
-import { progress } from '../../checkers/liveness/progress.js';
-import { usualWithinUs } from '../../checkers/liveness/property.js';
-import { isBuiltIn } from '../../checkers/property.js';
-import type { Episode } from '../../faults/episode.js';
-import { disrupts } from '../../faults/traits.js';
-import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Check } from './checks.js';
-import type { Deadline, Ending } from './deadline.js';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { usualWithinUs } from '../../checkers/liveness/property.ts';
+import { isBuiltIn } from '../../checkers/property.ts';
+import type { Episode } from '../../faults/episode.ts';
+import { disrupts } from '../../faults/traits.ts';
+import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Check } from './checks.ts';
+import type { Deadline, Ending } from './deadline.ts';
 
 /** The interrupted deadlines of one check, and the faults that must end before their time counts again. */
 interface Suspension {

@@ -1,13 +1,13 @@
 // An experiment cannot show whether a system should survive a fault whose effect never ends. Only a declaration can.
 
-import type { Episode } from '../../faults/episode.js';
-import type { PersistentFault } from '../../protocol/definition.js';
-import type { NodeId } from '../../sim/message.js';
-import type { ObservedRun } from '../observed-run.js';
-import { replicasOf } from '../replicas.js';
-import { cutBy } from './lost-nodes.js';
-import type { Tolerance } from './obligation.js';
-import { isPermanent } from './permanent-faults.js';
+import type { Episode } from '../../faults/episode.ts';
+import type { PersistentFault } from '../../protocol/definition.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { replicasOf } from '../replicas.ts';
+import { cutBy } from './lost-nodes.ts';
+import type { Tolerance } from './obligation.ts';
+import { isPermanent } from './permanent-faults.ts';
 
 export function toleranceOf(run: ObservedRun): Tolerance {
   const { scenario, simulation } = run;

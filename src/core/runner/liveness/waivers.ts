@@ -1,9 +1,9 @@
-import type { MayStop, Scenario } from '../../scenario/scenario.js';
-import { mayStopLine } from '../../scenario/sections/may-stop.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
+import type { MayStop, Scenario } from '../../scenario/scenario.ts';
+import { mayStopLine } from '../../scenario/sections/may-stop.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
 
 const NOTHING: MayStop = { classes: [], operations: [], keys: [], clients: [], servers: [] };
 

@@ -1,12 +1,12 @@
 // Decides whether a report names `network.loss` as a possible cause of an outage.
 
-import { FAILOVER_TIME } from '../../metrics/leadership/leadership.js';
-import { clipped, lengthOf, merged, NEVER, type Period, totalOf } from '../../metrics/timeline/periods.js';
-import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { Microseconds } from '../../sim/message.js';
-import { faultsDuring, isHarmful, periodOf } from '../active-faults.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../sealed-result.js';
+import { FAILOVER_TIME } from '../../metrics/leadership/leadership.ts';
+import { clipped, lengthOf, merged, NEVER, type Period, totalOf } from '../../metrics/timeline/periods.ts';
+import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { faultsDuring, isHarmful, periodOf } from '../active-faults.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { SealedResult } from '../sealed-result.ts';
 
 /** Loss is a possible cause if the time that the faults do not explain would be an outage in itself. */
 export function mayBeDueToLoss(outage: Period, run: ObservedRun, sealed: SealedResult): boolean {

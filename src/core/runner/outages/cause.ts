@@ -1,29 +1,29 @@
 // Says in one sentence what kept a cluster from working at a given time, where the timeline shows it. This file
 // has the causes that any protocol can have, and the registry adds those of its family.
 
-import { duration, span } from '../../base/text/quantities.js';
-import { TERMINATION } from '../../checkers/atomic-commit.js';
-import { describeFault } from '../../faults/describe-fault.js';
-import { isTransfer } from '../../faults/traits.js';
-import { pause } from '../../faults/verbs/pause.js';
-import { RETRY_INTERVAL } from '../../faults/verbs/reconfigure.js';
-import type { Sample } from '../../metrics/metric.js';
-import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../metrics/protocol/in-doubt.js';
-import { vacanciesOf } from '../../metrics/timeline/find-vacancies.js';
-import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js';
-import { areLinked, hasQuorum, hears } from '../../metrics/timeline/reach.js';
-import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
-import { isFailover, type Vacancy } from '../../metrics/timeline/vacancies.js';
-import type { BlockedCluster, OutageCauses } from '../../protocol/outage-causes.js';
-import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
-import { optionsFor } from '../../scenario/server-plans.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { timeoutAt } from '../../workloads/workload.js';
-import type { ObservedRun } from '../observed-run.js';
-import { replicasOf } from '../replicas.js';
-import type { RunViolation } from '../run-result.js';
-import type { SealedResult } from '../sealed-result.js';
-import { roundTripsIn } from './round-trips.js';
+import { duration, span } from '../../base/text/quantities.ts';
+import { TERMINATION } from '../../checkers/atomic-commit.ts';
+import { describeFault } from '../../faults/describe-fault.ts';
+import { isTransfer } from '../../faults/traits.ts';
+import { pause } from '../../faults/verbs/pause.ts';
+import { RETRY_INTERVAL } from '../../faults/verbs/reconfigure.ts';
+import type { Sample } from '../../metrics/metric.ts';
+import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../metrics/protocol/in-doubt.ts';
+import { vacanciesOf } from '../../metrics/timeline/find-vacancies.ts';
+import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.ts';
+import { areLinked, hasQuorum, hears } from '../../metrics/timeline/reach.ts';
+import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.ts';
+import { isFailover, type Vacancy } from '../../metrics/timeline/vacancies.ts';
+import type { BlockedCluster, OutageCauses } from '../../protocol/outage-causes.ts';
+import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.ts';
+import { optionsFor } from '../../scenario/server-plans.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { timeoutAt } from '../../workloads/workload.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { replicasOf } from '../replicas.ts';
+import type { RunViolation } from '../run-result.ts';
+import type { SealedResult } from '../sealed-result.ts';
+import { roundTripsIn } from './round-trips.ts';
 
 interface Moment extends ObservedRun {
   readonly timeUs: Microseconds;

@@ -1,19 +1,19 @@
-import { limit } from '../../base/text/quantities.js';
-import { describeFault } from '../../faults/describe-fault.js';
-import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { ballotsBeforeDecision, decidesOnce } from '../../metrics/protocol/ballots.js';
-import { lengthOf, overlapping, type Period } from '../../metrics/timeline/periods.js';
-import { periodsIn, stateAt } from '../../metrics/timeline/timeline.js';
-import type { Microseconds } from '../../sim/message.js';
-import { faultsDuring } from '../active-faults.js';
-import { excessOf, toleranceOf } from '../liveness/tolerance.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { RunExplanation, RunResult, RunViolation } from '../run-result.js';
-import type { SealedResult } from '../sealed-result.js';
-import { mayBeDueToLoss } from './background-loss.js';
-import { causeOfStall } from './cause.js';
-import { joinedOutageOf } from './joined-outage.js';
-import { mainCausesOf } from './main-causes.js';
+import { limit } from '../../base/text/quantities.ts';
+import { describeFault } from '../../faults/describe-fault.ts';
+import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.ts';
+import { ballotsBeforeDecision, decidesOnce } from '../../metrics/protocol/ballots.ts';
+import { lengthOf, overlapping, type Period } from '../../metrics/timeline/periods.ts';
+import { periodsIn, stateAt } from '../../metrics/timeline/timeline.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { faultsDuring } from '../active-faults.ts';
+import { excessOf, toleranceOf } from '../liveness/tolerance.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { RunExplanation, RunResult, RunViolation } from '../run-result.ts';
+import type { SealedResult } from '../sealed-result.ts';
+import { mayBeDueToLoss } from './background-loss.ts';
+import { causeOfStall } from './cause.ts';
+import { joinedOutageOf } from './joined-outage.ts';
+import { mainCausesOf } from './main-causes.ts';
 
 /** More pairs than this say only that the detector errs everywhere. */
 export const NAMED_SUSPICIONS = 4;

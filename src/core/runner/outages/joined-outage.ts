@@ -2,14 +2,14 @@
 // restart, both steps are one outage. The run cannot show whether reads worked in between, so the figure stands, and
 // the report says what it includes.
 
-import { plural } from '../../base/text/quantities.js';
-import { type Wait, waitsOf } from '../../metrics/availability/stalls.js';
-import { lengthOf, longestOf, type Period } from '../../metrics/timeline/periods.js';
-import { stateAt, type Timeline } from '../../metrics/timeline/timeline.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { ObservedRun } from '../observed-run.js';
-import { outageRuleOf } from '../recording/outage-rule.js';
-import type { SealedResult } from '../sealed-result.js';
+import { plural } from '../../base/text/quantities.ts';
+import { type Wait, waitsOf } from '../../metrics/availability/stalls.ts';
+import { lengthOf, longestOf, type Period } from '../../metrics/timeline/periods.ts';
+import { stateAt, type Timeline } from '../../metrics/timeline/timeline.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { outageRuleOf } from '../recording/outage-rule.ts';
+import type { SealedResult } from '../sealed-result.ts';
 
 export interface JoinedOutage {
   /** The longest of the interruptions. */

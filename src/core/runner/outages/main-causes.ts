@@ -1,13 +1,13 @@
 // Divides an outage among its causes, and selects those that explain most of it.
 
-import { lengthOf, merged, type Period, totalOf } from '../../metrics/timeline/periods.js';
-import { stateAt } from '../../metrics/timeline/timeline.js';
-import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../sealed-result.js';
-import { retriesAfterFaultsUs } from './background-loss.js';
-import { type CauseFinder, causeFinderOf } from './cause.js';
+import { lengthOf, merged, type Period, totalOf } from '../../metrics/timeline/periods.ts';
+import { stateAt } from '../../metrics/timeline/timeline.ts';
+import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { SealedResult } from '../sealed-result.ts';
+import { retriesAfterFaultsUs } from './background-loss.ts';
+import { type CauseFinder, causeFinderOf } from './cause.ts';
 
 /** The causes that a report names must together explain more than this fraction of the outage. */
 const MOST = 0.5;

@@ -1,9 +1,9 @@
-import type { ClusterState } from '../../metrics/timeline/timeline.js';
-import { clientNames } from '../../scenario/client-names.js';
-import { linkOptions } from '../../scenario/link-options.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Distribution } from '../../sim/random/distribution.js';
-import type { ObservedRun } from '../observed-run.js';
+import type { ClusterState } from '../../metrics/timeline/timeline.ts';
+import { clientNames } from '../../scenario/client-names.ts';
+import { linkOptions } from '../../scenario/link-options.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import type { ObservedRun } from '../observed-run.ts';
 
 /** Estimates from the settings. Without faults, none is longer than a round trip at the default latency. */
 interface RoundTrips {

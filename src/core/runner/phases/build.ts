@@ -1,18 +1,18 @@
-import { nothingLost } from '../../checkers/nothing-lost.js';
-import type { Injector } from '../../faults/injector.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { isUnmeasured } from '../../scenario/sections/examples/example.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import { untilEnd } from '../../sim/listening/listener-index.js';
-import type { Simulation } from '../../sim/simulation.js';
-import type { World } from '../../sim/world.js';
-import type { Contacts } from '../../workloads/client.js';
-import { injectorOf } from '../build-injector.js';
-import { simulationOf } from '../build-simulation.js';
-import { isExpected } from '../checks/findings.js';
-import { type Observers, observersOf } from '../checks/observers.js';
-import { type PluginRun, pluginOf } from '../plugin.js';
-import type { RunOptions } from '../run-options.js';
+import { nothingLost } from '../../checkers/nothing-lost.ts';
+import type { Injector } from '../../faults/injector.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isUnmeasured } from '../../scenario/sections/examples/example.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import { untilEnd } from '../../sim/listening/listener-index.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import type { World } from '../../sim/world.ts';
+import type { Contacts } from '../../workloads/client.ts';
+import { injectorOf } from '../build-injector.ts';
+import { simulationOf } from '../build-simulation.ts';
+import { isExpected } from '../checks/findings.ts';
+import { type Observers, observersOf } from '../checks/observers.ts';
+import { type PluginRun, pluginOf } from '../plugin.ts';
+import type { RunOptions } from '../run-options.ts';
 
 export interface RunParts {
   readonly simulation: Simulation;

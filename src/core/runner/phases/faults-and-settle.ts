@@ -1,6 +1,6 @@
-import { hasBuiltInNodes } from '../../protocol/built-in.js';
-import type { LiveRun } from '../live-run.js';
-import { BUILT_IN_EVENTS_A_TURN, EVENTS_A_TURN, type Interruptible } from '../turns.js';
+import { hasBuiltInNodes } from '../../protocol/built-in.ts';
+import type { LiveRun } from '../live-run.ts';
+import { BUILT_IN_EVENTS_A_TURN, EVENTS_A_TURN, type Interruptible } from '../turns.ts';
 
 /**
  * Executes every event up to the end of the settle phase. One loop serves both phases, because the injector has

@@ -1,6 +1,6 @@
-import type { Microseconds } from '../../sim/message.js';
-import { waiveMissedDeadlines } from '../checks/failures.js';
-import type { LiveRun } from '../live-run.js';
+import type { Microseconds } from '../../sim/message.ts';
+import { waiveMissedDeadlines } from '../checks/failures.ts';
+import type { LiveRun } from '../live-run.ts';
 
 /** Sets the clock to the end of the settle phase, and runs the checks that need the whole run. The nodes stay up. */
 export function finish(run: LiveRun): void {

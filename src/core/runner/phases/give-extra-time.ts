@@ -1,15 +1,15 @@
 // A run ends at a fixed time, which may be just before something would have worked. It therefore goes on, without new
 // faults or random loss, for as long as a question is open.
 
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { isWaivedByGap } from '../checks/failures.js';
-import { RunawayGuard } from '../checks/runaway-guard.js';
-import { ExtraTime, type ExtraTimeWatch } from '../extra-time/extra-time.js';
-import { propertiesHold } from '../extra-time/goals/properties.js';
-import { pursueGoals } from '../extra-time/goals.js';
-import type { LiveRun } from '../live-run.js';
-import type { Control } from '../reruns/control.js';
-import type { Interruptible } from '../turns.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import { isWaivedByGap } from '../checks/failures.ts';
+import { RunawayGuard } from '../checks/runaway-guard.ts';
+import { ExtraTime, type ExtraTimeWatch } from '../extra-time/extra-time.ts';
+import { propertiesHold } from '../extra-time/goals/properties.ts';
+import { pursueGoals } from '../extra-time/goals.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { Control } from '../reruns/control.ts';
+import type { Interruptible } from '../turns.ts';
 
 /** Continues a run whose figures are sealed. What the pursuit of its goals shows is entered in the ledger. */
 export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeWatch): Interruptible<void> {

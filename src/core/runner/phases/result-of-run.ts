@@ -1,18 +1,18 @@
-import { seedVerdict } from '../../verdicts/verdicts.js';
-import { examinedIn } from '../checks/examined.js';
-import { isExpected } from '../checks/findings.js';
-import { asksFor } from '../checks/observers.js';
-import type { LiveRun } from '../live-run.js';
-import { ledgerTotalsOf } from '../liveness/ledger-totals.js';
-import type { ObservedRun } from '../observed-run.js';
-import { explanationOf } from '../outages/explanation.js';
-import { resumptionOf } from '../recording/resumption.js';
-import type { RunResult, RunViolation } from '../run-result.js';
-import type { SealedResult } from '../sealed-result.js';
-import { factsOfRun } from '../verdict/run-facts.js';
-import { violationsOf } from '../verdict/run-violations.js';
-import { published } from '../verdict/seed-facts.js';
-import { sealedResultOf } from './seal.js';
+import { seedVerdict } from '../../verdicts/verdicts.ts';
+import { examinedIn } from '../checks/examined.ts';
+import { isExpected } from '../checks/findings.ts';
+import { asksFor } from '../checks/observers.ts';
+import type { LiveRun } from '../live-run.ts';
+import { ledgerTotalsOf } from '../liveness/ledger-totals.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { explanationOf } from '../outages/explanation.ts';
+import { resumptionOf } from '../recording/resumption.ts';
+import type { RunResult, RunViolation } from '../run-result.ts';
+import type { SealedResult } from '../sealed-result.ts';
+import { factsOfRun } from '../verdict/run-facts.ts';
+import { violationsOf } from '../verdict/run-violations.ts';
+import { published } from '../verdict/seed-facts.ts';
+import { sealedResultOf } from './seal.ts';
 
 /** Judges a run by what its checks and experiments have reported. The result is plain data. */
 export function resultOfRun(run: LiveRun): RunResult {

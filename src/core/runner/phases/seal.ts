@@ -1,14 +1,14 @@
-import { redundantAmong } from '../../faults/redundant.js';
-import { Service } from '../../metrics/availability/service.js';
-import type { MeasuredRun } from '../../metrics/metric.js';
-import type { LiveRun } from '../live-run.js';
-import type { ObservedRun } from '../observed-run.js';
-import { figuresOf } from '../recording/figures.js';
-import { latenciesOf } from '../recording/latencies.js';
-import { measuredRunOf } from '../recording/measured-run.js';
-import { outageRuleOf } from '../recording/outage-rule.js';
-import type { FaultEpisode, RunResult } from '../run-result.js';
-import type { SealedResult } from '../sealed-result.js';
+import { redundantAmong } from '../../faults/redundant.ts';
+import { Service } from '../../metrics/availability/service.ts';
+import type { MeasuredRun } from '../../metrics/metric.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { figuresOf } from '../recording/figures.ts';
+import { latenciesOf } from '../recording/latencies.ts';
+import { measuredRunOf } from '../recording/measured-run.ts';
+import { outageRuleOf } from '../recording/outage-rule.ts';
+import type { FaultEpisode, RunResult } from '../run-result.ts';
+import type { SealedResult } from '../sealed-result.ts';
 
 /** The number of time slices in which completed operations are counted. */
 const SLICES = 60;

@@ -1,10 +1,10 @@
 // Real programs may need time to start. They get it before time 0, without faults or deadlines. Node classes skip this.
 
-import type { Injector } from '../../faults/injector.js';
-import type { Observers } from '../checks/observers.js';
-import type { RunawayGuard } from '../checks/runaway-guard.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { StartUpPhase } from '../plugin.js';
+import type { Injector } from '../../faults/injector.ts';
+import type { Observers } from '../checks/observers.ts';
+import type { RunawayGuard } from '../checks/runaway-guard.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { StartUpPhase } from '../plugin.ts';
 
 /** Executes one event of the start-up, or ends the start-up. Returns false if it has taken too long. */
 export function continueStartUp(phase: StartUpPhase, run: ObservedRun, faults: Injector, guard: RunawayGuard): boolean {

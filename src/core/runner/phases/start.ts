@@ -1,8 +1,8 @@
-import type { LiveRun } from '../live-run.js';
-import { enterGiven, writeGiven } from '../steps/given.js';
-import { Script } from '../steps/script.js';
-import { unguardedRun } from '../steps/steering.js';
-import { announceTimeZero } from './start-up.js';
+import type { LiveRun } from '../live-run.ts';
+import { enterGiven, writeGiven } from '../steps/given.ts';
+import { Script } from '../steps/script.ts';
+import { unguardedRun } from '../steps/steering.ts';
+import { announceTimeZero } from './start-up.ts';
 
 /** Starts every node. The calls for `given` and `steps` do nothing unless the scenario is a worked example. */
 export function start(run: LiveRun): void {

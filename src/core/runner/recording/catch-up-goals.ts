@@ -1,8 +1,8 @@
-import type { FaultWatcher } from '../../faults/injector.js';
-import type { NodeId } from '../../sim/message.js';
-import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
-import type { World } from '../../sim/world.js';
-import type { LostNodes } from '../liveness/lost-nodes.js';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { ReplicatedLogs } from '../../sim/replicated-logs.ts';
+import type { World } from '../../sim/world.ts';
+import type { LostNodes } from '../liveness/lost-nodes.ts';
 
 export interface CatchUpGoals extends FaultWatcher {
   /** Treats a fault as ended, as a rolling restart is when its last node is back. */

@@ -1,7 +1,7 @@
-import { cutShortIf, type Sample } from '../../metrics/metric.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { RunResult } from '../run-result.js';
-import { metricsOfScenario } from '../scenario-metrics.js';
+import { cutShortIf, type Sample } from '../../metrics/metric.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { RunResult } from '../run-result.ts';
+import { metricsOfScenario } from '../scenario-metrics.ts';
 
 type Metrics = RunResult['metrics'];
 

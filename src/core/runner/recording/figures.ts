@@ -1,14 +1,14 @@
-import { describeFault } from '../../faults/describe-fault.js';
-import { RECOVERY_TIMES } from '../../metrics/availability/outage-metrics.js';
-import { requestCountsOf } from '../../metrics/availability/requests.js';
-import { caveatsOf } from '../../metrics/caveats/caveats.js';
-import type { MeasuredRun } from '../../metrics/metric.js';
-import { omissionsFor } from '../../metrics/omissions.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { RunResult } from '../run-result.js';
-import { withDrillWaits } from './drill-waits.js';
-import { leadersIn } from './leaders.js';
+import { describeFault } from '../../faults/describe-fault.ts';
+import { RECOVERY_TIMES } from '../../metrics/availability/outage-metrics.ts';
+import { requestCountsOf } from '../../metrics/availability/requests.ts';
+import { caveatsOf } from '../../metrics/caveats/caveats.ts';
+import type { MeasuredRun } from '../../metrics/metric.ts';
+import { omissionsFor } from '../../metrics/omissions.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { RunResult } from '../run-result.ts';
+import { withDrillWaits } from './drill-waits.ts';
+import { leadersIn } from './leaders.ts';
 
 type Figures = Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'requests' | 'leaders'>;
 

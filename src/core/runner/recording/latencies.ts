@@ -1,8 +1,8 @@
-import { dividedLatencies, latencyPartsOf } from '../../metrics/availability/latency-parts.js';
-import { rangeOf, timedOperationsOf } from '../../metrics/availability/operation-latency.js';
-import type { MeasuredRun } from '../../metrics/metric.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { RunResult } from '../run-result.js';
+import { dividedLatencies, latencyPartsOf } from '../../metrics/availability/latency-parts.ts';
+import { rangeOf, timedOperationsOf } from '../../metrics/availability/operation-latency.ts';
+import type { MeasuredRun } from '../../metrics/metric.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { RunResult } from '../run-result.ts';
 
 type Latencies = Pick<RunResult, 'latencies' | 'latencyRange' | 'partLatencies' | 'partRanges'>;
 

@@ -1,7 +1,7 @@
 // If a scenario distinguishes its nodes, its report says which of them led.
-import { hasFailovers } from '../../metrics/leadership/leadership.js';
-import type { Term } from '../../metrics/timeline/timeline.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { hasFailovers } from '../../metrics/leadership/leadership.ts';
+import type { Term } from '../../metrics/timeline/timeline.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Returns how often each server took over as the leader, or null if the servers do not differ. */
 export function leadersIn(scenario: Scenario, terms: readonly Term[]): Readonly<Record<string, number>> | null {

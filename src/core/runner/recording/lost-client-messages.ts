@@ -1,6 +1,6 @@
-import type { DropReason, Listener } from '../../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { DropReason, Listener } from '../../sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /** Records when the network loses a client's request or response at random. */
 export class LostClientMessages implements Listener {

@@ -1,29 +1,29 @@
 // Derives from the record of a run everything that its metrics share.
 
-import { progress } from '../../checkers/liveness/progress.js';
-import { usualWithinUs } from '../../checkers/liveness/property.js';
-import { Outages } from '../../metrics/availability/outages.js';
-import type { Service } from '../../metrics/availability/service.js';
-import { MeasuredWindow } from '../../metrics/availability/window.js';
-import type { MeasuredRun, MetricsContext } from '../../metrics/metric.js';
-import { detectorsOf } from '../../metrics/protocol/is-detector.js';
-import { disturbancesOf } from '../../metrics/timeline/disturbances.js';
-import { episodesOf } from '../../metrics/timeline/episodes.js';
-import { type Detectors, failuresOf } from '../../metrics/timeline/failures.js';
-import { vacanciesOf } from '../../metrics/timeline/find-vacancies.js';
-import { incidentsOf } from '../../metrics/timeline/incidents.js';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { usualWithinUs } from '../../checkers/liveness/property.ts';
+import { Outages } from '../../metrics/availability/outages.ts';
+import type { Service } from '../../metrics/availability/service.ts';
+import { MeasuredWindow } from '../../metrics/availability/window.ts';
+import type { MeasuredRun, MetricsContext } from '../../metrics/metric.ts';
+import { detectorsOf } from '../../metrics/protocol/is-detector.ts';
+import { disturbancesOf } from '../../metrics/timeline/disturbances.ts';
+import { episodesOf } from '../../metrics/timeline/episodes.ts';
+import { type Detectors, failuresOf } from '../../metrics/timeline/failures.ts';
+import { vacanciesOf } from '../../metrics/timeline/find-vacancies.ts';
+import { incidentsOf } from '../../metrics/timeline/incidents.ts';
 import {
   assertDisturbances,
   assertIncidents,
   assertTimeline,
   assertVacancies,
-} from '../../metrics/timeline/invariants.js';
-import { withRestartsEnded } from '../../metrics/timeline/rolling-restarts.js';
-import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { hasDeadline } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Observers } from '../checks/observers.js';
+} from '../../metrics/timeline/invariants.ts';
+import { withRestartsEnded } from '../../metrics/timeline/rolling-restarts.ts';
+import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { hasDeadline } from '../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Observers } from '../checks/observers.ts';
 
 /** In JavaScript, a wrong name would give undefined, so that a metric could count nothing and meet its bound. */
 const UNKNOWN_MEMBERS = new Proxy(

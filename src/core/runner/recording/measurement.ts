@@ -1,4 +1,4 @@
-import { rethrowIfInternal } from '../../base/assert.js';
+import { rethrowIfInternal } from '../../base/assert.ts';
 import {
   type MeasuredRun,
   type Meter,
@@ -7,11 +7,11 @@ import {
   measuredLengthOf,
   type Sample,
   type Samples,
-} from '../../metrics/metric.js';
-import { definitionsOf } from '../../metrics/registry.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import { checkListenerMethods } from '../checks/user-listener.js';
-import { stackWithinRun } from '../stack.js';
+} from '../../metrics/metric.ts';
+import { definitionsOf } from '../../metrics/registry.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import { checkListenerMethods } from '../checks/user-listener.ts';
+import { stackWithinRun } from '../stack.ts';
 
 /** Measures one run with all metrics that apply to its protocol. */
 export class Measurement {

@@ -1,4 +1,4 @@
-import type { Message } from '../../sim/message.js';
+import type { Message } from '../../sim/message.ts';
 
 /**
  * The number of recent messages to keep. Almost every message is delivered before this many newer messages are sent to

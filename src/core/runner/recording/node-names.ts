@@ -1,5 +1,5 @@
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 /**
  * Replaces node IDs with names in plain data. Mutable data is copied, because its owner may change it later. Frozen

@@ -1,7 +1,7 @@
-import type { OutageRule } from '../../metrics/availability/stalls.js';
-import { isUpdate } from '../../models/model.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Refusals } from './refusals.js';
+import type { OutageRule } from '../../metrics/availability/stalls.ts';
+import { isUpdate } from '../../models/model.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Refusals } from './refusals.ts';
 
 /** Takes the deadline from a scenario, and the meaning of a failed operation from its protocol and data model. */
 export function outageRuleOf(scenario: Scenario, refusals: Refusals | null = null): OutageRule {

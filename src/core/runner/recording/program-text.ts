@@ -2,9 +2,9 @@
 // a key or a status. It is therefore masked here, where a run hands over what its programs have said.
 // Neither the simulation nor a check sees the masked text.
 
-import { hasOwnWords, withoutOwnWords, withoutOwnWordsInBytes } from '../../base/text/secrets.js';
-import { FILES } from '../../sim/disk/file-record.js';
-import type { RunViolation, TraceRow } from '../run-result.js';
+import { hasOwnWords, withoutOwnWords, withoutOwnWordsInBytes } from '../../base/text/secrets.ts';
+import { FILES } from '../../sim/disk/file-record.ts';
+import type { RunViolation, TraceRow } from '../run-result.ts';
 
 /** The fields of a standard trace row or a history event that hold a program's data. */
 const DATA_FIELDS = ['message', 'original', 'intercepted', 'decoded', 'entry', 'key', 'value', 'command', 'observed'];

@@ -1,8 +1,8 @@
-import type { Episode } from '../../faults/episode.js';
-import type { Observation } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { AppliedIndexes, type AtIndex, type Lag } from '../../workloads/reported/applied-indexes.js';
+import type { Episode } from '../../faults/episode.ts';
+import type { Observation } from '../../sim/listening/observation.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
+import { AppliedIndexes, type AtIndex, type Lag } from '../../workloads/reported/applied-indexes.ts';
 
 /** Counts the steps of recovery that servers report, so that a hunt can say what its seeds have exercised. */
 export class RecoveryCounts extends AppliedIndexes {

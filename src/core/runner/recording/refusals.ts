@@ -1,7 +1,7 @@
-import type { Begun, Decided } from '../../checkers/atomic-commit.js';
-import type { NodeId } from '../../sim/message.js';
-import { SEQUENCES } from '../../workloads/history.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { Begun, Decided } from '../../checkers/atomic-commit.ts';
+import type { NodeId } from '../../sim/message.ts';
+import { SEQUENCES } from '../../workloads/history.ts';
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
 
 /** Finds the operations that the data model refused, such as overdrafts. Their clients see only an abort. */
 export class Refusals {

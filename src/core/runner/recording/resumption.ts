@@ -1,8 +1,8 @@
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { NEVER } from '../../metrics/timeline/periods.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../sealed-result.js';
-import { outageRuleOf } from './outage-rule.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.ts';
+import { NEVER } from '../../metrics/timeline/periods.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { SealedResult } from '../sealed-result.ts';
+import { outageRuleOf } from './outage-rule.ts';
 
 /** If a run ended during a recovery, returns the time of the first answer in its extra time, and otherwise null. */
 export function resumptionOf({ scenario, observers }: ObservedRun, sealed: SealedResult): number | null {

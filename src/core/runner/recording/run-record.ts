@@ -1,9 +1,9 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { HistoryRecorder } from '../../workloads/history-recorder.js';
-import type { LiveRun } from '../live-run.js';
-import type { RunRecord } from '../run-result.js';
-import { maskedHistory } from './program-text.js';
-import type { TraceRecorder } from './trace-recorder.js';
+import type { Microseconds } from '../../sim/message.ts';
+import type { HistoryRecorder } from '../../workloads/history-recorder.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { RunRecord } from '../run-result.ts';
+import { maskedHistory } from './program-text.ts';
+import type { TraceRecorder } from './trace-recorder.ts';
 
 /** Returns what a run has recorded, if anything. It includes the extra time only if that explains the result. */
 export function recordOf({ observers: { trace, history }, extraTime, endUs }: LiveRun): RunRecord | null {

@@ -6,9 +6,9 @@ import {
   withoutSecretsInBytes,
   withoutSecretsOfProgram,
   withoutWholeSecretsInBytes,
-} from '../../base/text/secrets.js';
-import type { TraceRow } from '../run-result.js';
-import { withMaskedData } from './program-text.js';
+} from '../../base/text/secrets.ts';
+import type { TraceRow } from '../run-result.ts';
+import { withMaskedData } from './program-text.ts';
 
 /** The fields of a TCP segment that matter here. */
 interface Segment {

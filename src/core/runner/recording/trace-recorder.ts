@@ -1,18 +1,18 @@
-import type { Episode } from '../../faults/episode.js';
-import type { FaultWatcher } from '../../faults/injector.js';
-import { faultNamed, processOf } from '../../faults/traits.js';
-import type { WireDecoder } from '../../plugin/wire-decoder.js';
-import { FILES } from '../../sim/disk/file-record.js';
-import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
-import type { Observation } from '../../sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { Interception } from '../../sim/network/message-types.js';
-import type { World } from '../../sim/world.js';
-import type { Intercepted, TraceRow } from '../run-result.js';
-import { MessageNumbers } from './message-numbers.js';
-import { NodeNames } from './node-names.js';
-import { maskedRows } from './program-text.js';
-import { withoutSplitSecrets } from './split-secrets.js';
+import type { Episode } from '../../faults/episode.ts';
+import type { FaultWatcher } from '../../faults/injector.ts';
+import { faultNamed, processOf } from '../../faults/traits.ts';
+import type { WireDecoder } from '../../plugin/wire-decoder.ts';
+import { FILES } from '../../sim/disk/file-record.ts';
+import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.ts';
+import type { Observation } from '../../sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../sim/message.ts';
+import type { Interception } from '../../sim/network/message-types.ts';
+import type { World } from '../../sim/world.ts';
+import type { Intercepted, TraceRow } from '../run-result.ts';
+import { MessageNumbers } from './message-numbers.ts';
+import { NodeNames } from './node-names.ts';
+import { maskedRows } from './program-text.ts';
+import { withoutSplitSecrets } from './split-secrets.ts';
 
 /** The observation fields that hold a node ID. */
 const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];

@@ -1,9 +1,9 @@
-import { RollingHash } from '../../sim/hash.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
-import { presentable } from '../../sim/plain-data.js';
-import type { HistoryEvent } from '../../workloads/history.js';
+import { RollingHash } from '../../sim/hash.ts';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { Observations } from '../../sim/listening/observation.ts';
+import type { NodeId } from '../../sim/message.ts';
+import { presentable } from '../../sim/plain-data.ts';
+import type { HistoryEvent } from '../../workloads/history.ts';
 
 /**
  * Hashes the values that the trace hash leaves out: the client history, and which unsynced writes each crash kept.

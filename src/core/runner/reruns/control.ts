@@ -1,8 +1,8 @@
-import { isRequested } from '../../faults/requests.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { type ControlSource, ExtraTime } from '../extra-time/extra-time.js';
-import { LiveRun } from '../live-run.js';
-import type { Interruptible } from '../turns.js';
+import { isRequested } from '../../faults/requests.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type ControlSource, ExtraTime } from '../extra-time/extra-time.ts';
+import { LiveRun } from '../live-run.ts';
+import type { Interruptible } from '../turns.ts';
 
 type Phases = (run: LiveRun) => Interruptible<void>;
 

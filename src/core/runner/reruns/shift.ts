@@ -1,26 +1,26 @@
 // A cycle that begins with the first messages or the first election has a similar phase in every seed. A fault at a fixed
 // time then meets only that phase. To find out, a few seeds are run again with their faults moved to a later time.
 
-import { replayCommand } from '../../base/text/commands.js';
-import { duration } from '../../base/text/quantities.js';
-import { asMilliseconds } from '../../base/text/written-durations.js';
-import type { FaultEntry } from '../../faults/fault.js';
-import { streamOf } from '../../faults/injector.js';
-import { metricNamed } from '../../metrics/metric.js';
-import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
-import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { hasBuiltInNodes } from '../../protocol/built-in.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Distribution } from '../../sim/random/distribution.js';
-import { compareWithBound } from '../checks/compare-with-bound.js';
-import { runSeedInterruptibly } from '../run.js';
-import type { RunResult, RunViolation, ShiftedRun } from '../run-result.js';
-import type { Interruptible } from '../turns.js';
-import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
-import { mayProlongFault, multiplesOf, startOf } from './stagger.js';
+import { replayCommand } from '../../base/text/commands.ts';
+import { duration } from '../../base/text/quantities.ts';
+import { asMilliseconds } from '../../base/text/written-durations.ts';
+import type { FaultEntry } from '../../faults/fault.ts';
+import { streamOf } from '../../faults/injector.ts';
+import { metricNamed } from '../../metrics/metric.ts';
+import { metricsOf, REACTION_TIMES } from '../../metrics/registry.ts';
+import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
+import { SampleCounts } from '../../metrics/statistics/sample-counts.ts';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import { hasBuiltInNodes } from '../../protocol/built-in.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import { compareWithBound } from '../checks/compare-with-bound.ts';
+import { runSeedInterruptibly } from '../run.ts';
+import type { RunResult, RunViolation, ShiftedRun } from '../run-result.ts';
+import type { Interruptible } from '../turns.ts';
+import { type SeedFact, withFacts } from '../verdict/seed-facts.ts';
+import { mayProlongFault, multiplesOf, startOf } from './stagger.ts';
 
 /**
  * The shift of each rerun, as a fraction of the time that the system takes to react. A timer's period is unknown, so the

@@ -1,9 +1,9 @@
 // A fault can set the phase of a timer, as a restart does. A later fault then meets the same phase however far both are
 // moved together, so a rerun moves it further. Faults that overlap are meant to coincide, and keep their distance.
-import type { FaultEntry } from '../../faults/fault.js';
-import { faultOf } from '../../faults/traits.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Distribution } from '../../sim/random/distribution.js';
+import type { FaultEntry } from '../../faults/fault.ts';
+import { faultOf } from '../../faults/traits.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
 
 /** The start time of a scripted fault. A fault at time 0 describes the initial state, so it has no time to shift. */
 export function startOf({ timing }: FaultEntry): Distribution | null {

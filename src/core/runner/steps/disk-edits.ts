@@ -1,10 +1,10 @@
 // Writes to the disk of a node that is not running. Listeners see these writes as they see those of a handler.
-import { CommandError, unknown } from '../../scenario/text/step-syntax.js';
-import type { Core } from '../../sim/core.js';
-import { StoredCell } from '../../sim/disk/stored-cell.js';
-import { StoredLog } from '../../sim/disk/stored-log.js';
-import { StoredMap } from '../../sim/disk/stored-map.js';
-import type { Machine } from '../../sim/process/machine.js';
+import { CommandError, unknown } from '../../scenario/text/step-syntax.ts';
+import type { Core } from '../../sim/core.ts';
+import { StoredCell } from '../../sim/disk/stored-cell.ts';
+import { StoredLog } from '../../sim/disk/stored-log.ts';
+import { StoredMap } from '../../sim/disk/stored-map.ts';
+import type { Machine } from '../../sim/process/machine.ts';
 
 /** Makes the writes so far durable. */
 export function syncAtOnce({ id, disk: { journal, synced } }: Machine, core: Core): void {

@@ -1,8 +1,8 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Core } from '../../sim/core.js';
-import { syncAtOnce } from './disk-edits.js';
-import { ExampleError } from './example-error.js';
-import { crashOf, type SteeredRun } from './steering.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Core } from '../../sim/core.ts';
+import { syncAtOnce } from './disk-edits.ts';
+import { ExampleError } from './example-error.ts';
+import { crashOf, type SteeredRun } from './steering.ts';
 
 /** Writes the given state to the disks, before any node starts. Listeners see the writes as they would in a run. */
 export function writeGiven({ given }: Scenario, core: Core): void {

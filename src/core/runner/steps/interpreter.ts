@@ -1,8 +1,8 @@
-import { asSeconds } from '../../base/text/written-durations.js';
-import { keepsDown } from '../../faults/traits.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { argumentsOf } from '../../scenario/sections/examples/request-arguments.js';
-import { checkNames, operationsOf } from '../../scenario/sections/examples/step-names.js';
+import { asSeconds } from '../../base/text/written-durations.ts';
+import { keepsDown } from '../../faults/traits.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { argumentsOf } from '../../scenario/sections/examples/request-arguments.ts';
+import { checkNames, operationsOf } from '../../scenario/sections/examples/step-names.ts';
 import {
   CommandError,
   fileMeantBy,
@@ -12,15 +12,15 @@ import {
   parseCommand,
   unknown,
   type Verb,
-} from '../../scenario/text/step-syntax.js';
-import { DELIVERY, type SimulationEvent, SYNC } from '../../sim/events/event.js';
-import type { NodeId } from '../../sim/message.js';
-import type { ClientOptions } from '../../workloads/client.js';
-import { checkForgettable } from './disk-edits.js';
-import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from './play-command.js';
-import { dueUsOf } from './scheduled-queue.js';
-import type { ScheduledStep } from './scheduled-step.js';
-import type { Steering } from './steering.js';
+} from '../../scenario/text/step-syntax.ts';
+import { DELIVERY, type SimulationEvent, SYNC } from '../../sim/events/event.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { ClientOptions } from '../../workloads/client.ts';
+import { checkForgettable } from './disk-edits.ts';
+import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from './play-command.ts';
+import { dueUsOf } from './scheduled-queue.ts';
+import type { ScheduledStep } from './scheduled-step.ts';
+import type { Steering } from './steering.ts';
 
 /**
  * The maximum number of events in one `flush`, because nodes may keep responding to each other forever. A user sees

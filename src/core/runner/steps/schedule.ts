@@ -1,6 +1,6 @@
-import type { Operation } from '../../models/model.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { ScheduledStep } from './scheduled-step.js';
+import type { Operation } from '../../models/model.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { ScheduledStep } from './scheduled-step.ts';
 
 /** The point at which a schedule takes over from an ordinary run. */
 export interface Takeover {

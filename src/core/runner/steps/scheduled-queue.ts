@@ -1,6 +1,6 @@
-import { DELIVERY, type SimulationEvent, TIMEOUT } from '../../sim/events/event.js';
-import type { EventQueue } from '../../sim/events/event-queue.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import { DELIVERY, type SimulationEvent, TIMEOUT } from '../../sim/events/event.ts';
+import type { EventQueue } from '../../sim/events/event-queue.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
 
 /**
  * An event queue that returns events in the order that a schedule specifies. Messages that a node sends to itself are

@@ -1,4 +1,4 @@
-import type { Message, Microseconds } from '../../sim/message.js';
+import type { Message, Microseconds } from '../../sim/message.ts';
 
 /**
  * A message in flight. `explore` identifies a message by its content. A user's command omits the content, so that the

@@ -1,13 +1,13 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import { CommandError, parseCommand, passesTime } from '../../scenario/text/step-syntax.js';
-import type { Core } from '../../sim/core.js';
-import { SortedList } from '../../sim/events/event-queue.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { ExampleError } from './example-error.js';
-import { Interpreter } from './interpreter.js';
-import { dueUsOf } from './scheduled-queue.js';
-import type { ScheduledStep } from './scheduled-step.js';
-import { type SteeredRun, Steering } from './steering.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { CommandError, parseCommand, passesTime } from '../../scenario/text/step-syntax.ts';
+import type { Core } from '../../sim/core.ts';
+import { SortedList } from '../../sim/events/event-queue.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { ExampleError } from './example-error.ts';
+import { Interpreter } from './interpreter.ts';
+import { dueUsOf } from './scheduled-queue.ts';
+import type { ScheduledStep } from './scheduled-step.ts';
+import { type SteeredRun, Steering } from './steering.ts';
 
 /**
  * Yields the events of a scenario's `steps`. The caller takes each of them.

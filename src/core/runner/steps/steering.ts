@@ -1,11 +1,11 @@
-import type { FaultEntry } from '../../faults/fault.js';
-import type { Injector } from '../../faults/injector.js';
-import { keepsDown } from '../../faults/traits.js';
-import { crash } from '../../faults/verbs/crash.js';
-import { partitionOf } from '../../faults/verbs/cuts.js';
-import { asStored } from '../../models/json.js';
-import type { ENGINE_EVENT_NAMES } from '../../scenario/text/step-syntax.js';
-import type { Core } from '../../sim/core.js';
+import type { FaultEntry } from '../../faults/fault.ts';
+import type { Injector } from '../../faults/injector.ts';
+import { keepsDown } from '../../faults/traits.ts';
+import { crash } from '../../faults/verbs/crash.ts';
+import { partitionOf } from '../../faults/verbs/cuts.ts';
+import { asStored } from '../../models/json.ts';
+import type { ENGINE_EVENT_NAMES } from '../../scenario/text/step-syntax.ts';
+import type { Core } from '../../sim/core.ts';
 import {
   DELIVERY,
   DISCONNECT,
@@ -19,16 +19,16 @@ import {
   SYNC,
   TIMEOUT,
   WORK,
-} from '../../sim/events/event.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { isEqual } from '../../sim/plain-data.js';
-import type { Machine } from '../../sim/process/machine.js';
-import type { Simulation } from '../../sim/simulation.js';
-import type { ClientCommand } from '../../workloads/client.js';
-import { RunawayGuard } from '../checks/runaway-guard.js';
-import { forget, syncAtOnce } from './disk-edits.js';
-import { dueUsOf, ScheduledQueue } from './scheduled-queue.js';
-import { type ScheduledStep, STEP_US } from './scheduled-step.js';
+} from '../../sim/events/event.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { isEqual } from '../../sim/plain-data.ts';
+import type { Machine } from '../../sim/process/machine.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import type { ClientCommand } from '../../workloads/client.ts';
+import { RunawayGuard } from '../checks/runaway-guard.ts';
+import { forget, syncAtOnce } from './disk-edits.ts';
+import { dueUsOf, ScheduledQueue } from './scheduled-queue.ts';
+import { type ScheduledStep, STEP_US } from './scheduled-step.ts';
 
 /** Thrown if a scheduled step cannot be executed because the protocol or splitbrain has changed. */
 export class ScheduleMismatch extends Error {}

@@ -1,10 +1,10 @@
-import type { Reply, Request, Result } from '../../models/client.js';
-import type { Json, Operation } from '../../models/model.js';
-import type { Handlers, NodeId } from '../../sim/message.js';
-import { Node } from '../../sim/node.js';
-import { Tally } from '../../sim/tally.js';
-import type { Status } from '../../sim/world.js';
-import { type ClientCommand, type ClientOptions, requestOf, resultOf } from '../../workloads/client.js';
+import type { Reply, Request, Result } from '../../models/client.ts';
+import type { Json, Operation } from '../../models/model.ts';
+import type { Handlers, NodeId } from '../../sim/message.ts';
+import { Node } from '../../sim/node.ts';
+import { Tally } from '../../sim/tally.ts';
+import type { Status } from '../../sim/world.ts';
+import { type ClientCommand, type ClientOptions, requestOf, resultOf } from '../../workloads/client.ts';
 
 /**
  * The client of a worked example. It sends only the requests that it is told to send, and uses no timers or random

@@ -1,11 +1,11 @@
-import { latencyRangesOf } from '../../metrics/availability/operation-latency.js';
-import type { Metric, Sample } from '../../metrics/metric.js';
-import { appliesToSamples } from '../../metrics/statistics/bounds.js';
-import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
-import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
-import type { MetricExpectation } from '../../scenario/scenario.js';
-import { compareWithBound } from '../checks/compare-with-bound.js';
-import type { FaultEpisode, RunResult } from '../run-result.js';
+import { latencyRangesOf } from '../../metrics/availability/operation-latency.ts';
+import type { Metric, Sample } from '../../metrics/metric.ts';
+import { appliesToSamples } from '../../metrics/statistics/bounds.ts';
+import { SeedSizes } from '../../metrics/statistics/percentile-interval.ts';
+import { SampleCounts } from '../../metrics/statistics/sample-counts.ts';
+import type { MetricExpectation } from '../../scenario/scenario.ts';
+import { compareWithBound } from '../checks/compare-with-bound.ts';
+import type { FaultEpisode, RunResult } from '../run-result.ts';
 
 /**
  * The ways in which a sample can miss a bound, from the mildest. They follow the figure that a report prints, so that the

@@ -1,9 +1,9 @@
-import type { Model } from '../../models/model.js';
-import { Findings } from '../checks/findings.js';
-import type { RunResult } from '../run-result.js';
-import { isUndecided } from '../verdict/seed-facts.js';
-import { ExaminedTotals } from './examined-totals.js';
-import { byName, type FactTally, FactTotals } from './fact-totals.js';
+import type { Model } from '../../models/model.ts';
+import { Findings } from '../checks/findings.ts';
+import type { RunResult } from '../run-result.ts';
+import { isUndecided } from '../verdict/seed-facts.ts';
+import { ExaminedTotals } from './examined-totals.ts';
+import { byName, type FactTally, FactTotals } from './fact-totals.ts';
 
 /** What the checks have examined and found in some runs. Sweeps and hunts both count their runs with this class. */
 export class CheckTotals {

@@ -1,10 +1,10 @@
 // A variant may disarm a fault on purpose, as the control for its siblings.
-import type { FaultEntry } from '../../faults/fault.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { zeroField } from '../../scenario/warnings/faults.js';
-import { inapplicableIn } from './drill-checks.js';
-import type { Evidence } from './evidence.js';
-import { type Fired, hadEffect } from './fired.js';
+import type { FaultEntry } from '../../faults/fault.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { zeroField } from '../../scenario/warnings/faults.ts';
+import { inapplicableIn } from './drill-checks.ts';
+import type { Evidence } from './evidence.ts';
+import { type Fired, hadEffect } from './fired.ts';
 
 /** A scenario whose seeds have all run. */
 export interface Swept {

@@ -1,9 +1,9 @@
 // A file's expectations apply to all its drills together. One that needs a certain fault, sample or event is checked in
 // the drills that have it, and at least one must.
 
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
-import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
-import type { Evidence } from './evidence.js';
+import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.ts';
+import type { Evidence } from './evidence.ts';
 
 type Seen = Pick<Evidence, 'samples' | 'marks' | 'violated'>;
 

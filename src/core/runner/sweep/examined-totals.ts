@@ -1,10 +1,10 @@
-import type { Model } from '../../models/model.js';
-import { TESTS } from '../../plugin/check-names.js';
-import type { FactSubject } from '../../verdicts/fact-details.js';
-import { total } from '../checks/examined.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
-import { byName, type FactTally, type FactTotals } from './fact-totals.js';
-import { TestTotals } from './test-totals.js';
+import type { Model } from '../../models/model.ts';
+import { TESTS } from '../../plugin/check-names.ts';
+import type { FactSubject } from '../../verdicts/fact-details.ts';
+import { total } from '../checks/examined.ts';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.ts';
+import { byName, type FactTally, type FactTotals } from './fact-totals.ts';
+import { TestTotals } from './test-totals.ts';
 
 /** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */
 const MANY = 10;

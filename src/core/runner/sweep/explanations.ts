@@ -1,5 +1,5 @@
-import { NAMED_SUSPICIONS } from '../outages/explanation.js';
-import type { RunExplanation, RunResult } from '../run-result.js';
+import { NAMED_SUSPICIONS } from '../outages/explanation.ts';
+import type { RunExplanation, RunResult } from '../run-result.ts';
 
 /** Keeps the explanations of the few seeds that a report describes. */
 export class Explanations {

@@ -1,7 +1,7 @@
-import { withWarnings } from '../../sim/warnings.js';
-import type { RunResult } from '../run-result.js';
-import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
-import { SeedTally } from './seed-tally.js';
+import { withWarnings } from '../../sim/warnings.ts';
+import type { RunResult } from '../run-result.ts';
+import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.ts';
+import { SeedTally } from './seed-tally.ts';
 
 const QUALIFYING = ['violated-when-shifted', 'undeclared-stop', 'may-stop'] as const;
 

@@ -1,4 +1,4 @@
-import type { RunResult } from '../run-result.js';
+import type { RunResult } from '../run-result.ts';
 
 /** Counts the responses that arrive while no fault is active, across all runs, to provide a baseline. */
 export class FaultFreeResponses {

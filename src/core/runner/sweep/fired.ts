@@ -1,4 +1,4 @@
-import type { Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 interface Episodes {
   readonly episodes: number;

@@ -1,12 +1,12 @@
 // Finds the other faults that were active in the periods that a report lists under one fault.
 
-import { describeFault } from '../../faults/describe-fault.js';
-import { disrupts } from '../../faults/traits.js';
-import type { Metric } from '../../metrics/metric.js';
-import { firstStartingFrom, type Period } from '../../metrics/timeline/periods.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { isHarmful, periodOf } from '../active-faults.js';
-import type { FaultEpisode, RunResult } from '../run-result.js';
+import { describeFault } from '../../faults/describe-fault.ts';
+import { disrupts } from '../../faults/traits.ts';
+import type { Metric } from '../../metrics/metric.ts';
+import { firstStartingFrom, type Period } from '../../metrics/timeline/periods.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isHarmful, periodOf } from '../active-faults.ts';
+import type { FaultEpisode, RunResult } from '../run-result.ts';
 
 /** The number of episodes of one fault entry whose figures also cover another entry of some kind. */
 export interface Overlap {

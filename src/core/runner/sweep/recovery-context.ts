@@ -1,6 +1,6 @@
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import type { Caveat } from '../../metrics/caveats/caveat.js';
-import type { RunResult } from '../run-result.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.ts';
+import type { Caveat } from '../../metrics/caveats/caveat.ts';
+import type { RunResult } from '../run-result.ts';
 
 /** What else was happening during the recoveries of a sweep. A report says so beside their times. */
 export class RecoveryContext {

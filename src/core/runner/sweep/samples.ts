@@ -1,9 +1,9 @@
-import { LATENCY } from '../../metrics/availability/operation-latency.js';
-import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { type Metric, NO_FAULT } from '../../metrics/metric.js';
-import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
-import type { CountedValues, Statistics } from '../../metrics/statistics/statistics.js';
-import type { RunResult } from '../run-result.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.ts';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.ts';
+import { type Metric, NO_FAULT } from '../../metrics/metric.ts';
+import { SampleCounts, together } from '../../metrics/statistics/sample-counts.ts';
+import type { CountedValues, Statistics } from '../../metrics/statistics/statistics.ts';
+import type { RunResult } from '../run-result.ts';
 
 interface Resumption {
   count: number;

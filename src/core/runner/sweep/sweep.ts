@@ -1,21 +1,21 @@
-import type { Metric } from '../../metrics/metric.js';
-import type { Statistics } from '../../metrics/statistics/statistics.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { scenarioVerdict } from '../../verdicts/verdicts.js';
-import { checkExpectations } from '../checks/expectations.js';
-import type { Diagnostic } from '../diagnostic.js';
-import { rules } from '../diagnostics/registry.js';
-import type { Totals } from '../diagnostics/rule.js';
-import { RuleSet } from '../diagnostics/rule-set.js';
-import { sweepTotalsOf } from '../diagnostics/totals.js';
-import type { ScenarioResult } from '../result.js';
-import type { RunResult } from '../run-result.js';
-import { uncheckedOf } from '../unchecked/unchecked.js';
-import { deniedWarnings } from '../verdict/facts.js';
-import { scopeOf } from '../verdict/scope.js';
-import type { Swept } from './control-variants.js';
-import { Evidence } from './evidence.js';
-import { neverFiredEntries } from './fired.js';
+import type { Metric } from '../../metrics/metric.ts';
+import type { Statistics } from '../../metrics/statistics/statistics.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { scenarioVerdict } from '../../verdicts/verdicts.ts';
+import { checkExpectations } from '../checks/expectations.ts';
+import type { Diagnostic } from '../diagnostic.ts';
+import { rules } from '../diagnostics/registry.ts';
+import type { Totals } from '../diagnostics/rule.ts';
+import { RuleSet } from '../diagnostics/rule-set.ts';
+import { sweepTotalsOf } from '../diagnostics/totals.ts';
+import type { ScenarioResult } from '../result.ts';
+import type { RunResult } from '../run-result.ts';
+import { uncheckedOf } from '../unchecked/unchecked.ts';
+import { deniedWarnings } from '../verdict/facts.ts';
+import { scopeOf } from '../verdict/scope.ts';
+import type { Swept } from './control-variants.ts';
+import { Evidence } from './evidence.ts';
+import { neverFiredEntries } from './fired.ts';
 
 /**
  * Stores the runs of a sweep for reports that list every run. An implementation may keep them in memory, write them to

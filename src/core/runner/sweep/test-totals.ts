@@ -1,9 +1,9 @@
-import { TESTS } from '../../plugin/check-names.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { whyUnfinished } from '../checks/unfinished-test.js';
-import type { ProgramEnd, RunResult } from '../run-result.js';
-import { withFacts } from '../verdict/seed-facts.js';
-import { SeedTally } from './seed-tally.js';
+import { TESTS } from '../../plugin/check-names.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { whyUnfinished } from '../checks/unfinished-test.ts';
+import type { ProgramEnd, RunResult } from '../run-result.ts';
+import { withFacts } from '../verdict/seed-facts.ts';
+import { SeedTally } from './seed-tally.ts';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */
 export interface WaitingSeeds {

@@ -1,15 +1,15 @@
 // Decides whether the seeds of a sweep are enough for a bound on a percentile.
 
-import { figure, limit } from '../../base/text/quantities.js';
-import { metricNamed } from '../../metrics/metric.js';
-import { estimatedPercentOf } from '../../metrics/statistics/bounds.js';
-import type { Interval } from '../../metrics/statistics/intervals.js';
-import { percentileInterval } from '../../metrics/statistics/percentile-interval.js';
-import type { Unit } from '../../metrics/statistics/statistics.js';
-import type { MetricExpectation } from '../../scenario/scenario.js';
-import type { PercentileInterval } from '../expectation-result.js';
-import type { Evidence } from './evidence.js';
-import { seedCount } from './wording.js';
+import { figure, limit } from '../../base/text/quantities.ts';
+import { metricNamed } from '../../metrics/metric.ts';
+import { estimatedPercentOf } from '../../metrics/statistics/bounds.ts';
+import type { Interval } from '../../metrics/statistics/intervals.ts';
+import { percentileInterval } from '../../metrics/statistics/percentile-interval.ts';
+import type { Unit } from '../../metrics/statistics/statistics.ts';
+import type { MetricExpectation } from '../../scenario/scenario.ts';
+import type { PercentileInterval } from '../expectation-result.ts';
+import type { Evidence } from './evidence.ts';
+import { seedCount } from './wording.ts';
 
 const DEFAULT_CONFIDENCE = 0.95;
 /** If this many effective seeds would not decide a bound, the report gives no number. */

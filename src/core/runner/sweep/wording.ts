@@ -1,6 +1,6 @@
-import { plural } from '../../base/text/quantities.js';
-import { describeFault } from '../../faults/describe-fault.js';
-import type { FaultEntry, NemesisEntry } from '../../faults/fault.js';
+import { plural } from '../../base/text/quantities.ts';
+import { describeFault } from '../../faults/describe-fault.ts';
+import type { FaultEntry, NemesisEntry } from '../../faults/fault.ts';
 
 export function seedCount(seeds: number): string {
   return plural(seeds, 'seed');

@@ -1,9 +1,9 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
-import type { ScenarioResult } from '../result.js';
-import { seedCount } from '../sweep/wording.js';
-import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
-import { CUT_SHORT, isUnfinished, type Threshold, UNTESTED } from './threshold.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.ts';
+import type { ScenarioResult } from '../result.ts';
+import { seedCount } from '../sweep/wording.ts';
+import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.ts';
+import { CUT_SHORT, isUnfinished, type Threshold, UNTESTED } from './threshold.ts';
 
 /** Adds the result of a search to the sweep of its answer. Its facts reach every kind of report. */
 export function withThreshold(

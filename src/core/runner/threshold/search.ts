@@ -1,6 +1,6 @@
 // Chooses the values that `find` tries. The choice depends only on earlier outcomes, so a search is deterministic.
-import type { SearchRange } from '../../scenario/fields/search-range.js';
-import type { Find } from '../../scenario/find.js';
+import type { SearchRange } from '../../scenario/fields/search-range.ts';
+import type { Find } from '../../scenario/find.ts';
 
 /** The search ends when a passing value and its neighbour differ by at most this factor. */
 const PRECISION = 1.05;

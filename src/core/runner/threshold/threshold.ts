@@ -1,5 +1,5 @@
-import type { Unit } from '../../metrics/statistics/statistics.js';
-import type { Verdict } from '../../verdicts/verdicts.js';
+import type { Unit } from '../../metrics/statistics/statistics.ts';
+import type { Verdict } from '../../verdicts/verdicts.ts';
 
 /** The result of `find`. Values are written as in a scenario, such as `250ms`. */
 export type Threshold = {

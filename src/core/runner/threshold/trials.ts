@@ -1,18 +1,18 @@
 // Turns the sweeps of a search into its result.
 
-import { displayLabel } from '../../base/text/names.js';
-import { metricNamed } from '../../metrics/metric.js';
-import type { Statistics } from '../../metrics/statistics/statistics.js';
-import { settingText } from '../../scenario/fields/search-range.js';
-import type { Find } from '../../scenario/find.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { latest } from '../../scenario/sections/faults/schedule.js';
-import type { Verdict } from '../../verdicts/verdicts.js';
-import { compareWithBound } from '../checks/compare-with-bound.js';
-import type { ScenarioResult } from '../result.js';
-import { seedCount } from '../sweep/wording.js';
-import { inOrder, type Tried } from './search.js';
-import { CUT_SHORT, type Threshold, UNTESTED } from './threshold.js';
+import { displayLabel } from '../../base/text/names.ts';
+import { metricNamed } from '../../metrics/metric.ts';
+import type { Statistics } from '../../metrics/statistics/statistics.ts';
+import { settingText } from '../../scenario/fields/search-range.ts';
+import type { Find } from '../../scenario/find.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { latest } from '../../scenario/sections/faults/schedule.ts';
+import type { Verdict } from '../../verdicts/verdicts.ts';
+import { compareWithBound } from '../checks/compare-with-bound.ts';
+import type { ScenarioResult } from '../result.ts';
+import { seedCount } from '../sweep/wording.ts';
+import { inOrder, type Tried } from './search.ts';
+import { CUT_SHORT, type Threshold, UNTESTED } from './threshold.ts';
 
 const FAILING_SEEDS = 'failing seeds';
 

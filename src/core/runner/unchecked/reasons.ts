@@ -1,6 +1,6 @@
 // Says why a scenario lacks a usual check. It gives no remedy, because a run without the check cannot show that one works.
-import type { Omission, Scenario, UsualCheck } from '../../scenario/scenario.js';
-import type { UncheckedProperty } from '../../verdicts/unchecked.js';
+import type { Omission, Scenario, UsualCheck } from '../../scenario/scenario.ts';
+import type { UncheckedProperty } from '../../verdicts/unchecked.ts';
 
 export type Why = Pick<UncheckedProperty, 'cause' | 'reason' | 'hasOwnNote'>;
 

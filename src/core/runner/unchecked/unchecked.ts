@@ -1,15 +1,15 @@
 // Finds what was not checked. It subtracts, so a check cannot vanish without an entry.
-import { progress } from '../../checkers/liveness/progress.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { areMet } from '../../checkers/property.js';
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { Scenario, UsualCheck } from '../../scenario/scenario.js';
-import type { UncheckedProperty } from '../../verdicts/unchecked.js';
-import { isWrittenByUser } from '../checks/check-traits.js';
-import type { ExpectationResult } from '../expectation-result.js';
-import type { ScenarioResult } from '../result.js';
-import { whichSeeds } from '../sweep/wording.js';
-import { type Why, whyOmitted, withoutLoad } from './reasons.js';
+import { progress } from '../../checkers/liveness/progress.ts';
+import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { areMet } from '../../checkers/property.ts';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { Scenario, UsualCheck } from '../../scenario/scenario.ts';
+import type { UncheckedProperty } from '../../verdicts/unchecked.ts';
+import { isWrittenByUser } from '../checks/check-traits.ts';
+import type { ExpectationResult } from '../expectation-result.ts';
+import type { ScenarioResult } from '../result.ts';
+import { whichSeeds } from '../sweep/wording.ts';
+import { type Why, whyOmitted, withoutLoad } from './reasons.ts';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
 

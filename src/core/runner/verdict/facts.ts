@@ -1,7 +1,7 @@
-import type { RemarkKind } from '../../verdicts/kinds.js';
-import { type FactKind, type Row, type Scope, severityIn, severityOf, table } from '../../verdicts/table.js';
-import type { Diagnostic } from '../diagnostic.js';
-import type { ExpectationResult } from '../expectation-result.js';
+import type { RemarkKind } from '../../verdicts/kinds.ts';
+import { type FactKind, type Row, type Scope, severityIn, severityOf, table } from '../../verdicts/table.ts';
+import type { Diagnostic } from '../diagnostic.ts';
+import type { ExpectationResult } from '../expectation-result.ts';
 
 /** What a fact can say about itself, besides its kind and its words. */
 export interface FactDetails {

@@ -1,11 +1,11 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { ignoredResponses, isOptional } from '../checks/examined.js';
-import { endsAtKnownFinding } from '../checks/findings.js';
-import { fittingModelFacts } from '../checks/fitting-model.js';
-import { ignoredVerdicts } from '../checks/property-mistakes.js';
-import type { ObservedRun } from '../observed-run.js';
-import type { RunViolation } from '../run-result.js';
-import { codeWarning, isUndecided, type SeedFact } from './seed-facts.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import { ignoredResponses, isOptional } from '../checks/examined.ts';
+import { endsAtKnownFinding } from '../checks/findings.ts';
+import { fittingModelFacts } from '../checks/fitting-model.ts';
+import { ignoredVerdicts } from '../checks/property-mistakes.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import type { RunViolation } from '../run-result.ts';
+import { codeWarning, isUndecided, type SeedFact } from './seed-facts.ts';
 
 /**
  * Collects everything other than violations that the nodes, the checks and the experiments have reported.

@@ -1,11 +1,11 @@
-import type { ViolationTopics } from '../../checkers/property.js';
-import type { Status } from '../../sim/world.js';
-import { isExpected, isKnown } from '../checks/findings.js';
-import type { PropertyChecker } from '../checks/property-checker.js';
-import type { ObservedRun } from '../observed-run.js';
-import { NodeNames } from '../recording/node-names.js';
-import { maskedViolation } from '../recording/program-text.js';
-import type { RunViolation } from '../run-result.js';
+import type { ViolationTopics } from '../../checkers/property.ts';
+import type { Status } from '../../sim/world.ts';
+import { isExpected, isKnown } from '../checks/findings.ts';
+import type { PropertyChecker } from '../checks/property-checker.ts';
+import type { ObservedRun } from '../observed-run.ts';
+import { NodeNames } from '../recording/node-names.ts';
+import { maskedViolation } from '../recording/program-text.ts';
+import type { RunViolation } from '../run-result.ts';
 
 /**
  * Returns the violations in order of time, and with the nodes' names. They include the checks that are still overdue,

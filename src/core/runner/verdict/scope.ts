@@ -1,6 +1,6 @@
-import type { Scenario } from '../../scenario/scenario.js';
-import { isRegression } from '../../scenario/shrunk-name.js';
-import type { Scope } from '../../verdicts/table.js';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isRegression } from '../../scenario/shrunk-name.ts';
+import type { Scope } from '../../verdicts/table.ts';
 
 /** The seeds of a scenario that have run. */
 export interface Coverage {

@@ -1,10 +1,10 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
-import { withoutOwnWords } from '../../base/text/secrets.js';
-import type { FactSubject } from '../../verdicts/fact-details.js';
-import { type FactKind, STOPS, severityOf } from '../../verdicts/table.js';
-import { seedVerdict } from '../../verdicts/verdicts.js';
-import type { IdleCheck, RunFact, RunResult, UndecidedCheck } from '../run-result.js';
+import { withoutOwnWords } from '../../base/text/secrets.ts';
+import type { FactSubject } from '../../verdicts/fact-details.ts';
+import { type FactKind, STOPS, severityOf } from '../../verdicts/table.ts';
+import { seedVerdict } from '../../verdicts/verdicts.ts';
+import type { IdleCheck, RunFact, RunResult, UndecidedCheck } from '../run-result.ts';
 
 /** Something that a seed has shown. `property` is the name of its subject. */
 export interface SeedFact extends Omit<RunFact, 'kind'> {

@@ -1,13 +1,13 @@
 // Each kind of drill, as the faults that a user would write by hand.
 
-import { asDuration } from '../../base/text/written-durations.js';
-import { crash } from '../../faults/verbs/crash.js';
-import { block, isolate, partition } from '../../faults/verbs/cuts.js';
-import { pause } from '../../faults/verbs/pause.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Drill, Scenario } from '../scenario.js';
-import { ANY, type Region, regionsToDrill, rolesToDrill } from './targets.js';
-import type { Timing } from './timing.js';
+import { asDuration } from '../../base/text/written-durations.ts';
+import { crash } from '../../faults/verbs/crash.ts';
+import { block, isolate, partition } from '../../faults/verbs/cuts.ts';
+import { pause } from '../../faults/verbs/pause.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Drill, Scenario } from '../scenario.ts';
+import { ANY, type Region, regionsToDrill, rolesToDrill } from './targets.ts';
+import type { Timing } from './timing.ts';
 
 interface PlannedDrill extends Pick<Drill, 'point'> {
   /** What fails, such as `leader` or `us-eu`. It follows the kind in the name of the variant. */

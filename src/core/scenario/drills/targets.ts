@@ -1,11 +1,11 @@
 // What can fail in a cluster: its roles and its regions. Both follow from the definition and the topology, so their
 // number does not grow with the nodes.
 
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { namesFrom } from '../answers.js';
-import type { Scenario } from '../scenario.js';
-import { rolesPlayed } from '../sections/topology.js';
-import { startRoleOf } from '../start-role.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import { namesFrom } from '../answers.ts';
+import type { Scenario } from '../scenario.ts';
+import { rolesPlayed } from '../sections/topology.ts';
+import { startRoleOf } from '../start-role.ts';
 
 export const ANY = 'any';
 const FOLLOWER = 'follower';

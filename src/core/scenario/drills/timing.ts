@@ -1,11 +1,11 @@
 // When a drill strikes, and for how long. The times follow from the timeouts, and never from a bound or another drill.
 
-import { decidesOneValue } from '../../checkers/liveness/all-decided.js';
-import { usualWithinUs } from '../../checkers/liveness/property.js';
-import type { Microseconds } from '../../sim/message.js';
-import { longestTimeoutUs } from '../recovery-allowance.js';
-import type { Scenario } from '../scenario.js';
-import { latest } from '../sections/faults/schedule.js';
+import { decidesOneValue } from '../../checkers/liveness/all-decided.ts';
+import { usualWithinUs } from '../../checkers/liveness/property.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { longestTimeoutUs } from '../recovery-allowance.ts';
+import type { Scenario } from '../scenario.ts';
+import { latest } from '../sections/faults/schedule.ts';
 
 export interface Timing {
   /** The range from which each seed draws the start of the fault. */

@@ -1,17 +1,17 @@
 // Expands the field `drills` into ordinary variants, each of which sets one fault and the length of its run.
 
-import { asDuration } from '../../base/text/written-durations.js';
-import { DefinitionError } from '../answers.js';
-import type { Setting } from '../layers/merge.js';
-import { joined, MOST_VARIANTS, type Variant } from '../layers/variants.js';
-import { survives } from '../model-boundary.js';
-import type { Drill, Scenario } from '../scenario.js';
-import { Problems } from '../text/problem.js';
-import { unknownName } from '../text/section.js';
-import { described, type MapTree, sourceOf, type Tree, textOf, treeAt } from '../text/tree.js';
-import { parseYaml } from '../text/yaml.js';
-import { DRILL_KINDS } from './kinds.js';
-import { timingOf, wholeSeconds } from './timing.js';
+import { asDuration } from '../../base/text/written-durations.ts';
+import { DefinitionError } from '../answers.ts';
+import type { Setting } from '../layers/merge.ts';
+import { joined, MOST_VARIANTS, type Variant } from '../layers/variants.ts';
+import { survives } from '../model-boundary.ts';
+import type { Drill, Scenario } from '../scenario.ts';
+import { Problems } from '../text/problem.ts';
+import { unknownName } from '../text/section.ts';
+import { described, type MapTree, sourceOf, type Tree, textOf, treeAt } from '../text/tree.ts';
+import { parseYaml } from '../text/yaml.ts';
+import { DRILL_KINDS } from './kinds.ts';
+import { timingOf, wholeSeconds } from './timing.ts';
 
 export const ALL_DRILLS = 'all';
 const HEALTHY = { name: 'healthy', point: null, longWaitUs: null };

@@ -1,10 +1,10 @@
-import type { Distribution } from '../../sim/random/distribution.js';
-import { constant, exponential, lognormal, normal } from '../../sim/random/distributions.js';
-import { renames } from '../fixes/fix.js';
-import type { Problems } from '../text/problem.js';
-import { described, type MapEntry, type MapTree, type Tree } from '../text/tree.js';
-import { advised, type Parsed, parseQuantity, type Quantity } from './quantity.js';
-import { distributionOf, parseRange, type Range } from './range.js';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import { constant, exponential, lognormal, normal } from '../../sim/random/distributions.ts';
+import { renames } from '../fixes/fix.ts';
+import type { Problems } from '../text/problem.ts';
+import { described, type MapEntry, type MapTree, type Tree } from '../text/tree.ts';
+import { advised, type Parsed, parseQuantity, type Quantity } from './quantity.ts';
+import { distributionOf, parseRange, type Range } from './range.ts';
 
 /** The distributions that use map syntax, and their parameters. */
 export const DISTRIBUTION_MAPS: Readonly<

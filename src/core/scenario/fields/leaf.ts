@@ -1,9 +1,9 @@
-import type { Field } from '../../options/fields.js';
-import { constant } from '../../sim/random/distributions.js';
-import { renames } from '../fixes/fix.js';
-import type { Problems } from '../text/problem.js';
-import { described, type ScalarTree, type Span, shortened, type Tree } from '../text/tree.js';
-import { readDistribution } from './distribution-map.js';
+import type { Field } from '../../options/fields.ts';
+import { constant } from '../../sim/random/distributions.ts';
+import { renames } from '../fixes/fix.ts';
+import type { Problems } from '../text/problem.ts';
+import { described, type ScalarTree, type Span, shortened, type Tree } from '../text/tree.ts';
+import { readDistribution } from './distribution-map.ts';
 import {
   advised,
   BANDWIDTH,
@@ -16,9 +16,9 @@ import {
   SHARE,
   SIGNED_DURATION,
   SIZE,
-} from './quantity.js';
-import { distributionOf, parseRange, type Range } from './range.js';
-import type { Shape } from './shape.js';
+} from './quantity.ts';
+import { distributionOf, parseRange, type Range } from './range.ts';
+import type { Shape } from './shape.ts';
 
 export type Leaf = Field | Extract<Shape, { readonly kind: 'text' | 'drifts' }>;
 

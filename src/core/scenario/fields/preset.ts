@@ -1,4 +1,4 @@
-import type { Shapes } from './shape.js';
+import type { Shapes } from './shape.ts';
 
 export const CONFIG_FIELD = {
   kind: 'special',

@@ -1,4 +1,4 @@
-import { shortened } from '../text/tree.js';
+import { shortened } from '../text/tree.ts';
 import {
   converted,
   OTHER_BANDWIDTHS,
@@ -8,7 +8,7 @@ import {
   OTHER_RATES,
   OTHER_SIZES,
   type OtherUnit,
-} from './other-units.js';
+} from './other-units.ts';
 
 /** A type of quantity that is written with a unit, such as a duration or a rate. */
 export interface Quantity {

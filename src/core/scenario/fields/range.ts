@@ -1,7 +1,7 @@
-import type { Distribution } from '../../sim/random/distribution.js';
-import { constant, uniform, uniformReal } from '../../sim/random/distributions.js';
-import { shortened } from '../text/tree.js';
-import { advised, hasOneReading, type Parsed, type Quantity, quantityIn, withUsualUnits, written } from './quantity.js';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import { constant, uniform, uniformReal } from '../../sim/random/distributions.ts';
+import { shortened } from '../text/tree.ts';
+import { advised, hasOneReading, type Parsed, type Quantity, quantityIn, withUsualUnits, written } from './quantity.ts';
 
 export interface Range {
   readonly low: number;

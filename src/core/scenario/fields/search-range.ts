@@ -1,6 +1,6 @@
-import { asMilliseconds, asRangeOfMilliseconds, asSeconds } from '../../base/text/written-durations.js';
-import { DURATION, type Parsed, QUANTITIES, written } from './quantity.js';
-import { parseRange, type Range } from './range.js';
+import { asMilliseconds, asRangeOfMilliseconds, asSeconds } from '../../base/text/written-durations.ts';
+import { DURATION, type Parsed, QUANTITIES, written } from './quantity.ts';
+import { parseRange, type Range } from './range.ts';
 
 /** The values that `find` may try. Durations are in microseconds, and other values in the unit that the user wrote. */
 export interface SearchRange extends Range {

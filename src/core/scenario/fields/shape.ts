@@ -1,6 +1,6 @@
-import type { Field, ValuesOf } from '../../options/fields.js';
-import type { Distribution } from '../../sim/random/distribution.js';
-import type { Tree } from '../text/tree.js';
+import type { Field, ValuesOf } from '../../options/fields.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import type { Tree } from '../text/tree.ts';
 
 /** The values of `protocol` that describe programs and need a dedicated parser. */
 export type ProgramValue =

@@ -1,4 +1,4 @@
-import type { Shapes } from './shape.js';
+import type { Shapes } from './shape.ts';
 
 /** The behaviour of a link. An entry of `links` overrides only the fields that it sets. */
 export const LINK_FIELDS = {

@@ -1,5 +1,5 @@
-import { pathInFull } from '../text/normalise.js';
-import { Problems } from '../text/problem.js';
+import { pathInFull } from '../text/normalise.ts';
+import { Problems } from '../text/problem.ts';
 import {
   entryOf,
   isNothing,
@@ -9,9 +9,9 @@ import {
   sourceOf,
   type Tree,
   valueAt,
-} from '../text/tree.js';
-import { MERGE_KEY, parseYaml } from '../text/yaml.js';
-import { type Edit, textAt } from './fix.js';
+} from '../text/tree.ts';
+import { MERGE_KEY, parseYaml } from '../text/yaml.ts';
+import { type Edit, textAt } from './fix.ts';
 
 // Edits change only the characters that they must, so the comments and the layout of the file are kept.
 

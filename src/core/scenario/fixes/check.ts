@@ -1,8 +1,8 @@
-import type { Problem, Reported } from '../text/problem.js';
-import { depthOf } from '../text/tree.js';
-import { edited, fieldOnOneLine } from './apply.js';
-import { type Fix, suggestionOf } from './fix.js';
-import { flawsOf, keepsMeaning, type Trial } from './same-meaning.js';
+import type { Problem, Reported } from '../text/problem.ts';
+import { depthOf } from '../text/tree.ts';
+import { edited, fieldOnOneLine } from './apply.ts';
+import { type Fix, suggestionOf } from './fix.ts';
+import { flawsOf, keepsMeaning, type Trial } from './same-meaning.ts';
 
 /** The number of further fixes that may be needed to complete one fix. */
 const DEEPEST = 2;

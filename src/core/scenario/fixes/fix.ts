@@ -1,7 +1,7 @@
-import { nearest } from '../../base/text/nearest.js';
-import { isInexact, meansOnly, suggestName, synonymsOf } from '../../options/synonyms.js';
-import type { MapEntry, Span } from '../text/tree.js';
-import { isTypoOf, typosBetween } from './misspelling.js';
+import { nearest } from '../../base/text/nearest.ts';
+import { isInexact, meansOnly, suggestName, synonymsOf } from '../../options/synonyms.ts';
+import type { MapEntry, Span } from '../text/tree.ts';
+import { isTypoOf, typosBetween } from './misspelling.ts';
 
 /** A change to the text of a scenario file. `at` is the offset of a map entry's key, or of a list item. */
 export type Edit =

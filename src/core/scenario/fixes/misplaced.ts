@@ -1,8 +1,8 @@
-import { synonymsOf } from '../../options/synonyms.js';
-import type { Shapes } from '../fields/shape.js';
-import { RUN_FIELDS, SCENARIO_FIELDS } from '../fields/table.js';
-import { entryOf, type MapEntry } from '../text/tree.js';
-import { type Fix, offering, removing, renamedTo, rewriting } from './fix.js';
+import { synonymsOf } from '../../options/synonyms.ts';
+import type { Shapes } from '../fields/shape.ts';
+import { RUN_FIELDS, SCENARIO_FIELDS } from '../fields/table.ts';
+import { entryOf, type MapEntry } from '../text/tree.ts';
+import { type Fix, offering, removing, renamedTo, rewriting } from './fix.ts';
 
 /** Names that other tools give to the map of a protocol's options. */
 const OPTION_MAPS =

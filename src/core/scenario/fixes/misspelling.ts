@@ -1,8 +1,8 @@
-import { editDistance } from '../../base/text/nearest.js';
-import { faults } from '../../faults/registry.js';
-import { isInVocabulary, wordsOf } from '../../options/synonyms.js';
-import type { Shapes } from '../fields/shape.js';
-import { SCENARIO_FIELDS } from '../fields/table.js';
+import { editDistance } from '../../base/text/nearest.ts';
+import { faults } from '../../faults/registry.ts';
+import { isInVocabulary, wordsOf } from '../../options/synonyms.ts';
+import type { Shapes } from '../fields/shape.ts';
+import { SCENARIO_FIELDS } from '../fields/table.ts';
 
 /** Two edits turn many a shorter word into another one, such as `learner` into `leader`. */
 const SHORTEST_WITH_TWO_TYPOS = 8;

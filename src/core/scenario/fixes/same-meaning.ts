@@ -1,7 +1,7 @@
 import { CST, isMap, isNode, Lexer, type Node, parseDocument, type Range, visit } from 'yaml';
-import type { Reported } from '../text/problem.js';
-import { depthOf, sourceOf, type Tree } from '../text/tree.js';
-import type { Fix } from './fix.js';
+import type { Reported } from '../text/problem.ts';
+import { depthOf, sourceOf, type Tree } from '../text/tree.ts';
+import type { Fix } from './fix.ts';
 
 // `validate --fix` never changes what a file means. This file decides which fixes it makes. The others are only suggested.
 

@@ -1,6 +1,6 @@
-import type { MapEntry, MapTree } from '../text/tree.js';
-import { onOneLine } from './apply.js';
-import { type Fix, offering, replacing } from './fix.js';
+import type { MapEntry, MapTree } from '../text/tree.ts';
+import { onOneLine } from './apply.ts';
+import { type Fix, offering, replacing } from './fix.ts';
 
 /**
  * Replaces an item of a list by two items. The fields `first` go only to the first one, the fields `second` go only to

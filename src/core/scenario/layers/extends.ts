@@ -1,8 +1,8 @@
-import { isProtocolFile } from '../registry.js';
-import { inliningConfigs, mapConfigs } from '../text/config-files.js';
-import { normalised } from '../text/normalise.js';
-import { type Problems, positionOf } from '../text/problem.js';
-import { type BaseFile, directoryOf, pathFrom, type ScenarioText } from '../text/scenario-text.js';
+import { isProtocolFile } from '../registry.ts';
+import { inliningConfigs, mapConfigs } from '../text/config-files.ts';
+import { normalised } from '../text/normalise.ts';
+import { type Problems, positionOf } from '../text/problem.ts';
+import { type BaseFile, directoryOf, pathFrom, type ScenarioText } from '../text/scenario-text.ts';
 import {
   depthOf,
   described,
@@ -16,8 +16,8 @@ import {
   valueAt,
   withEntry,
   without,
-} from '../text/tree.js';
-import { parseYaml } from '../text/yaml.js';
+} from '../text/tree.ts';
+import { parseYaml } from '../text/yaml.ts';
 
 /** The fields that are not inherited. A base file often sets `skip`, because it exists only to be extended. */
 const NOT_INHERITED = ['scenario', 'about', 'skip', 'savedBy'];

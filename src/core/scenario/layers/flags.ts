@@ -1,10 +1,10 @@
-import { inliningConfigs, mapConfigs } from '../text/config-files.js';
-import { Problems } from '../text/problem.js';
-import type { ConfigFile } from '../text/scenario-text.js';
-import { type MapTree, sourceOf, sourceText, valueAt } from '../text/tree.js';
-import { parseYaml } from '../text/yaml.js';
-import { partsOf, replacesProtocol, type Setting, withSettings } from './merge.js';
-import { isWithin } from './paths.js';
+import { inliningConfigs, mapConfigs } from '../text/config-files.ts';
+import { Problems } from '../text/problem.ts';
+import type { ConfigFile } from '../text/scenario-text.ts';
+import { type MapTree, sourceOf, sourceText, valueAt } from '../text/tree.ts';
+import { parseYaml } from '../text/yaml.ts';
+import { partsOf, replacesProtocol, type Setting, withSettings } from './merge.ts';
+import { isWithin } from './paths.ts';
 
 export interface Override {
   /** A dotted path into the normalised file. */

@@ -1,14 +1,14 @@
 // Collects the layers of a scenario. From the least to the most specific, they are the files that it extends, the file
 // itself, a variant, the matrix and the flags.
 
-import { Problems } from '../text/problem.js';
-import type { ScenarioText } from '../text/scenario-text.js';
-import { type MapTree, sourceOf, sourceText, valueAt } from '../text/tree.js';
-import { parseFiles, relocated } from './extends.js';
-import { bugSetting, type Override, readOverrides } from './flags.js';
-import { mergedFile, type Setting, withSettings } from './merge.js';
-import { narrowingBy } from './precedence.js';
-import { readVariants, refuseVariant, selectVariants, type Variant } from './variants.js';
+import { Problems } from '../text/problem.ts';
+import type { ScenarioText } from '../text/scenario-text.ts';
+import { type MapTree, sourceOf, sourceText, valueAt } from '../text/tree.ts';
+import { parseFiles, relocated } from './extends.ts';
+import { bugSetting, type Override, readOverrides } from './flags.ts';
+import { mergedFile, type Setting, withSettings } from './merge.ts';
+import { narrowingBy } from './precedence.ts';
+import { readVariants, refuseVariant, selectVariants, type Variant } from './variants.ts';
 
 /** A scenario file, and the flags that change it. */
 export interface LayersInput extends ScenarioText {

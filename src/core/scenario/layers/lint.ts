@@ -1,12 +1,12 @@
 // Checks the settings of variants and of the matrix.
 
-import { isProtocolFile } from '../registry.js';
-import { pathInFull } from '../text/normalise.js';
-import { type Problems, positionOf } from '../text/problem.js';
-import { type MapTree, type Tree, textOf, treeAt, without } from '../text/tree.js';
-import { definesVariants } from './layers.js';
-import { fieldsSetBy, type Setting, withSettings } from './merge.js';
-import { isWithin } from './paths.js';
+import { isProtocolFile } from '../registry.ts';
+import { pathInFull } from '../text/normalise.ts';
+import { type Problems, positionOf } from '../text/problem.ts';
+import { type MapTree, type Tree, textOf, treeAt, without } from '../text/tree.ts';
+import { definesVariants } from './layers.ts';
+import { fieldsSetBy, type Setting, withSettings } from './merge.ts';
+import { isWithin } from './paths.ts';
 
 export function refuseTopLevelFields(settings: readonly Setting[], problems: Problems): void {
   for (const { path, at } of settings.filter((each) => definesVariants(each) || each.path === 'directory'))

@@ -1,10 +1,10 @@
 // The one rule by which `extends`, variants, the matrix and `--set` change a scenario. Every value keeps its span, and
 // therefore the file or flag that it came from.
 
-import type { Shape, Shapes } from '../fields/shape.js';
-import { SCENARIO_FIELDS } from '../fields/table.js';
-import { asMapOf, normalised } from '../text/normalise.js';
-import type { Problems } from '../text/problem.js';
+import type { Shape, Shapes } from '../fields/shape.ts';
+import { SCENARIO_FIELDS } from '../fields/table.ts';
+import { asMapOf, normalised } from '../text/normalise.ts';
+import type { Problems } from '../text/problem.ts';
 import {
   entryOf,
   isEmptyMap,
@@ -19,8 +19,8 @@ import {
   valueAt,
   withEntry,
   without,
-} from '../text/tree.js';
-import { changeAt, type Keys } from './paths.js';
+} from '../text/tree.ts';
+import { changeAt, type Keys } from './paths.ts';
 
 /** A value for the field at a dotted path. */
 export interface Setting {

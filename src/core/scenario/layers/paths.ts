@@ -1,4 +1,4 @@
-import type { Problems } from '../text/problem.js';
+import type { Problems } from '../text/problem.ts';
 import {
   entryOf,
   isNothing,
@@ -8,7 +8,7 @@ import {
   type Span,
   type Tree,
   withEntry,
-} from '../text/tree.js';
+} from '../text/tree.ts';
 
 /** The steps of a path. A step may contain dots, as `recovery-time.p99` does. */
 export type Keys = readonly string[];

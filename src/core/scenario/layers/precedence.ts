@@ -1,9 +1,9 @@
 // A more specific source wins over an axis: a flag over any row of the matrix, and a file over the axes that it inherits.
 
-import { depthOf, isEmptyMap, isNothing, isNull, type MapTree, valueAt } from '../text/tree.js';
-import { alternativeOf, fieldsSetBy, partsOf, protocolNamedBy, replacesProtocol, type Setting } from './merge.js';
-import { isWithin } from './paths.js';
-import type { Narrowing, Variant } from './variants.js';
+import { depthOf, isEmptyMap, isNothing, isNull, type MapTree, valueAt } from '../text/tree.ts';
+import { alternativeOf, fieldsSetBy, partsOf, protocolNamedBy, replacesProtocol, type Setting } from './merge.ts';
+import { isWithin } from './paths.ts';
+import type { Narrowing, Variant } from './variants.ts';
 
 type Axis = readonly Variant[];
 

@@ -1,8 +1,8 @@
 // A file that extends another, a variant and `--set` each replace a list in `expect`, although they seem to add to it.
 
-import type { EXPECT_FIELDS } from '../fields/table.js';
-import type { Omission, UsualCheck } from '../scenario.js';
-import { type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import type { EXPECT_FIELDS } from '../fields/table.ts';
+import type { Omission, UsualCheck } from '../scenario.ts';
+import { type MapTree, type Tree, textOf, valueAt } from '../text/tree.ts';
 
 /** A scenario as it was before an override. */
 export interface Overridden {

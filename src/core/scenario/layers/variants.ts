@@ -1,8 +1,8 @@
-import type { Axis, Drill } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import { asList, asMap, unknownName } from '../text/section.js';
-import { type MapTree, type Span, sourceText, type Tree, valueAt } from '../text/tree.js';
-import type { Setting } from './merge.js';
+import type { Axis, Drill } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import { asList, asMap, unknownName } from '../text/section.ts';
+import { type MapTree, type Span, sourceText, type Tree, valueAt } from '../text/tree.ts';
+import type { Setting } from './merge.ts';
 
 /** One of the scenarios that a file expands to. */
 export interface Variant {

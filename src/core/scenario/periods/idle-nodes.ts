@@ -1,7 +1,7 @@
-import { TIMEOUT, type Timer } from '../../sim/events/event.js';
-import type { Observation } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from './idle-run.js';
+import { TIMEOUT, type Timer } from '../../sim/events/event.ts';
+import type { Observation } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from './idle-run.ts';
 
 /** What one timer of one server did. */
 interface TimerHistory {

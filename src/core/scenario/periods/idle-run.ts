@@ -1,12 +1,12 @@
-import type { Observation } from '../../sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { LinkOptions } from '../../sim/network/link.js';
-import type { NodePlan } from '../../sim/node-plan.js';
-import { constant } from '../../sim/random/distributions.js';
-import { Simulation } from '../../sim/simulation.js';
-import type { TimerPhase } from '../../sim/time/timer-phase.js';
-import type { Scenario } from '../scenario.js';
-import { servicePlans } from '../server-plans.js';
+import type { Observation } from '../../sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
+import type { LinkOptions } from '../../sim/network/link.ts';
+import type { NodePlan } from '../../sim/node-plan.ts';
+import { constant } from '../../sim/random/distributions.ts';
+import { Simulation } from '../../sim/simulation.ts';
+import type { TimerPhase } from '../../sim/time/timer-phase.ts';
+import type { Scenario } from '../scenario.ts';
+import { servicePlans } from '../server-plans.ts';
 
 export interface PeriodicTimer {
   readonly node: NodeId;

@@ -1,13 +1,13 @@
 // The periods of the timers that tick from a server's start, and the phases that a seed draws for them.
 
-import { hasUserClasses } from '../../protocol/built-in.js';
-import type { Microseconds } from '../../sim/message.js';
-import { uniform } from '../../sim/random/distributions.js';
-import type { TimerPhase } from '../../sim/time/timer-phase.js';
-import type { Scenario } from '../scenario.js';
-import { optionsFor, serverPlans } from '../server-plans.js';
-import { IdleNodes } from './idle-nodes.js';
-import { type Probe, probedTimers, type ServerTimers } from './probe.js';
+import { hasUserClasses } from '../../protocol/built-in.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { uniform } from '../../sim/random/distributions.ts';
+import type { TimerPhase } from '../../sim/time/timer-phase.ts';
+import type { Scenario } from '../scenario.ts';
+import { optionsFor, serverPlans } from '../server-plans.ts';
+import { IdleNodes } from './idle-nodes.ts';
+import { type Probe, probedTimers, type ServerTimers } from './probe.ts';
 
 const NAMED_TIMERS: Probe = {
   origin: 'start',

@@ -1,11 +1,11 @@
 // The user's code does not declare its periods, so short runs without clients or faults find them.
 
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import type { Microseconds } from '../../sim/message.js';
-import { constant, uniform } from '../../sim/random/distributions.js';
-import type { TimerPhase } from '../../sim/time/timer-phase.js';
-import type { Scenario } from '../scenario.js';
-import type { IdleOutcome, IdleRun } from './idle-run.js';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { constant, uniform } from '../../sim/random/distributions.ts';
+import type { TimerPhase } from '../../sim/time/timer-phase.ts';
+import type { Scenario } from '../scenario.ts';
+import type { IdleOutcome, IdleRun } from './idle-run.ts';
 
 /** The timers that tick from a server's start. */
 export interface ServerTimers {

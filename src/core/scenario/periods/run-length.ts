@@ -1,12 +1,12 @@
 // A run in which a periodic timer hardly fires, or a timeout cannot expire, says nothing about what that timer does.
 
-import { disrupts, hasDuration } from '../../faults/traits.js';
-import type { Microseconds } from '../../sim/message.js';
-import { usualUs } from '../phases.js';
-import { longestTimeoutUs, recoveryAllowanceUs } from '../recovery-allowance.js';
-import type { Scenario } from '../scenario.js';
-import { latest } from '../sections/faults/schedule.js';
-import { isProbed, longestPeriodOf } from './periods.js';
+import { disrupts, hasDuration } from '../../faults/traits.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import { usualUs } from '../phases.ts';
+import { longestTimeoutUs, recoveryAllowanceUs } from '../recovery-allowance.ts';
+import type { Scenario } from '../scenario.ts';
+import { latest } from '../sections/faults/schedule.ts';
+import { isProbed, longestPeriodOf } from './periods.ts';
 
 /** An hourly compaction beside heartbeats every 50 ms must not make each seed last for hours. A detector has no faster work. */
 const LONGEST_US = 600_000_000;

@@ -1,5 +1,5 @@
-import type { Problems } from '../text/problem.js';
-import { described, type Tree } from '../text/tree.js';
+import type { Problems } from '../text/problem.ts';
+import { described, type Tree } from '../text/tree.ts';
 
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
 

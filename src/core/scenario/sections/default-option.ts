@@ -1,5 +1,5 @@
-import type { Fields } from '../../options/fields.js';
-import { isNull, type MapEntry } from '../text/tree.js';
+import type { Fields } from '../../options/fields.ts';
+import { isNull, type MapEntry } from '../text/tree.ts';
 
 /**
  * Whether an entry is a `null` that had no value of a protocol's option to remove. The merge leaves such an entry,

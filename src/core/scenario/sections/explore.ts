@@ -1,20 +1,20 @@
-import { genericProperties } from '../../checkers/registry.js';
-import { link } from '../../faults/verbs/link.js';
-import { reconfigure } from '../../faults/verbs/reconfigure.js';
-import type { Json, Model, Operation } from '../../models/model.js';
-import { inheritsBuiltIn } from '../../protocol/built-in.js';
-import type { NodeClass, ProtocolDefinition } from '../../protocol/definition.js';
-import type { MembershipChange } from '../../sim/membership.js';
-import { concurrentCommands } from '../../workloads/explored-commands.js';
-import type { WorkloadDefinition } from '../../workloads/workload.js';
-import type { ServerPlan } from '../cluster-plan.js';
-import { EXPLORE_FIELDS } from '../fields/table.js';
-import type { Registry } from '../registry.js';
-import type { ExplorePlan } from '../scenario.js';
-import { asList, asMap, readSection, unknownName } from '../text/section.js';
-import { dataOf, described, isNone, type MapTree, type Tree, valueAt } from '../text/tree.js';
-import { readGoal } from './examples/goal.js';
-import type { Reading } from './topology.js';
+import { genericProperties } from '../../checkers/registry.ts';
+import { link } from '../../faults/verbs/link.ts';
+import { reconfigure } from '../../faults/verbs/reconfigure.ts';
+import type { Json, Model, Operation } from '../../models/model.ts';
+import { inheritsBuiltIn } from '../../protocol/built-in.ts';
+import type { NodeClass, ProtocolDefinition } from '../../protocol/definition.ts';
+import type { MembershipChange } from '../../sim/membership.ts';
+import { concurrentCommands } from '../../workloads/explored-commands.ts';
+import type { WorkloadDefinition } from '../../workloads/workload.ts';
+import type { ServerPlan } from '../cluster-plan.ts';
+import { EXPLORE_FIELDS } from '../fields/table.ts';
+import type { Registry } from '../registry.ts';
+import type { ExplorePlan } from '../scenario.ts';
+import { asList, asMap, readSection, unknownName } from '../text/section.ts';
+import { dataOf, described, isNone, type MapTree, type Tree, valueAt } from '../text/tree.ts';
+import { readGoal } from './examples/goal.ts';
+import type { Reading } from './topology.ts';
 
 const CHANGES = ['add', 'remove', 'transfer'] as const satisfies readonly MembershipChange[];
 

@@ -1,6 +1,6 @@
-import type { Scenario } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import { described, isNothing, type Tree } from '../text/tree.js';
+import type { Scenario } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import { described, isNothing, type Tree } from '../text/tree.ts';
 
 /** A tag cannot contain spaces or commas, or start with `!`, because these characters are special in `--tag`. */
 export const TAG_PATTERN = '^[^\\s,!][^\\s,]*$';

@@ -1,12 +1,12 @@
-import { asSeconds } from '../../base/text/written-durations.js';
-import { generators } from '../../workloads/maelstrom/generators.js';
-import type { ClientsPlan, WorkloadDefinition } from '../../workloads/workload.js';
-import { CLIENT_FIELDS, MAELSTROM_FIELDS } from '../fields/table.js';
-import { offering } from '../fixes/fix.js';
-import type { Scenario } from '../scenario.js';
-import { asMap, listed, readSection } from '../text/section.js';
-import { entryOf, isNone, type MapTree } from '../text/tree.js';
-import type { Reading } from './topology.js';
+import { asSeconds } from '../../base/text/written-durations.ts';
+import { generators } from '../../workloads/maelstrom/generators.ts';
+import type { ClientsPlan, WorkloadDefinition } from '../../workloads/workload.ts';
+import { CLIENT_FIELDS, MAELSTROM_FIELDS } from '../fields/table.ts';
+import { offering } from '../fixes/fix.ts';
+import type { Scenario } from '../scenario.ts';
+import { asMap, listed, readSection } from '../text/section.ts';
+import { entryOf, isNone, type MapTree } from '../text/tree.ts';
+import type { Reading } from './topology.ts';
 
 /** The fields of `clients` that still apply if `clients.maelstrom` is set. */
 const SHARED = ['count', 'workload', 'timeout', 'maelstrom'];

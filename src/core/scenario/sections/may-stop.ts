@@ -1,8 +1,8 @@
-import type { MayStop } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import { asList, checkKeys, unknownName } from '../text/section.js';
-import { described, isNothing, type Tree, valueAt } from '../text/tree.js';
-import type { Topology } from './topology.js';
+import type { MayStop } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import { asList, checkKeys, unknownName } from '../text/section.ts';
+import { described, isNothing, type Tree, valueAt } from '../text/tree.ts';
+import type { Topology } from './topology.ts';
 
 const CLASSES = ['all', 'reads', 'updates'];
 const LISTS = ['classes', 'operations', 'keys', 'clients', 'servers'] as const;

@@ -1,5 +1,5 @@
-import { editDistance, nearest } from '../../base/text/nearest.js';
-import type { Metric } from '../../metrics/metric.js';
+import { editDistance, nearest } from '../../base/text/nearest.ts';
+import type { Metric } from '../../metrics/metric.ts';
 
 /** Stop words that do not help to identify a metric. */
 const stopWords = new Set(

@@ -1,12 +1,12 @@
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import type { Regions } from '../cluster-plan.js';
-import { NETWORK_FIELDS, RULE_FIELDS } from '../fields/table.js';
-import type { LinkRule, Scenario } from '../scenario.js';
-import { asList, asMap, readGiven, readSection, unknownName } from '../text/section.js';
-import { described, entryOf, type Tree, valueAt } from '../text/tree.js';
-import { warnAboutOneWayLatency, warnAboutShadowedRules } from '../warnings/network.js';
-import { readBetween } from './regions.js';
-import type { Reading } from './topology.js';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import type { Regions } from '../cluster-plan.ts';
+import { NETWORK_FIELDS, RULE_FIELDS } from '../fields/table.ts';
+import type { LinkRule, Scenario } from '../scenario.ts';
+import { asList, asMap, readGiven, readSection, unknownName } from '../text/section.ts';
+import { described, entryOf, type Tree, valueAt } from '../text/tree.ts';
+import { warnAboutOneWayLatency, warnAboutShadowedRules } from '../warnings/network.ts';
+import { readBetween } from './regions.ts';
+import type { Reading } from './topology.ts';
 
 /** The possible endpoints of a link: individual names, and the members of each fixed role and region. */
 export interface Ends {

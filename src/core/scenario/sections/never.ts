@@ -1,6 +1,6 @@
-import type { Problems } from '../text/problem.js';
-import { asList, checkKeys } from '../text/section.js';
-import { type Tree, textOf, valueAt } from '../text/tree.js';
+import type { Problems } from '../text/problem.ts';
+import { asList, checkKeys } from '../text/section.ts';
+import { type Tree, textOf, valueAt } from '../text/tree.ts';
 
 /** The values of `in`, which says whether a mark is also forbidden under the faults of a hunt. */
 export const MARK_SCOPES = ['every-scenario', 'this-scenario'] as const;

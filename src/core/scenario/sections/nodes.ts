@@ -1,12 +1,12 @@
-import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import { PRESET_NODES } from '../../protocol/presets/preset.js';
-import type { ServerPlan } from '../cluster-plan.js';
-import { readLeaf } from '../fields/leaf.js';
-import type { Problems } from '../text/problem.js';
-import { listed, unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree } from '../text/tree.js';
-import type { ProtocolChoice } from './topology.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import { PRESET_NODES } from '../../protocol/presets/preset.ts';
+import type { ServerPlan } from '../cluster-plan.ts';
+import { readLeaf } from '../fields/leaf.ts';
+import type { Problems } from '../text/problem.ts';
+import { listed, unknownName } from '../text/section.ts';
+import { described, type MapTree, type Tree } from '../text/tree.ts';
+import type { ProtocolChoice } from './topology.ts';
 
 /** The maximum cluster size. Larger clusters would take too long to simulate. */
 const MOST_NODES = 1000;

@@ -1,11 +1,11 @@
-import { withAliasedValues } from '../../options/aliases.js';
-import type { Fields, ValuesOf } from '../../options/fields.js';
-import type { Preset } from '../../protocol/presets/preset.js';
-import { defaultOf, readLeaf, written } from '../fields/leaf.js';
-import { Problems } from '../text/problem.js';
-import type { MapTree, Span } from '../text/tree.js';
-import { settingsOf } from './preset-settings.js';
-import type { ProtocolChoice, Reading } from './topology.js';
+import { withAliasedValues } from '../../options/aliases.ts';
+import type { Fields, ValuesOf } from '../../options/fields.ts';
+import type { Preset } from '../../protocol/presets/preset.ts';
+import { defaultOf, readLeaf, written } from '../fields/leaf.ts';
+import { Problems } from '../text/problem.ts';
+import type { MapTree, Span } from '../text/tree.ts';
+import { settingsOf } from './preset-settings.ts';
+import type { ProtocolChoice, Reading } from './topology.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 type Computed = ReturnType<Preset['options']>;

@@ -1,8 +1,8 @@
-import type { Field, Fields, ValuesOf } from '../../options/fields.js';
-import { type Preset, settingAt } from '../../protocol/presets/preset.js';
-import type { Problems } from '../text/problem.js';
-import { readSection } from '../text/section.js';
-import { isNothing, type MapTree, type Tree } from '../text/tree.js';
+import type { Field, Fields, ValuesOf } from '../../options/fields.ts';
+import { type Preset, settingAt } from '../../protocol/presets/preset.ts';
+import type { Problems } from '../text/problem.ts';
+import { readSection } from '../text/section.ts';
+import { isNothing, type MapTree, type Tree } from '../text/tree.ts';
 
 /**
  * Reads the configuration keys that the preset models, and adjusts their values as the real product does.

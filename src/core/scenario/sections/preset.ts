@@ -1,4 +1,4 @@
-import { nearest } from '../../base/text/nearest.js';
+import { nearest } from '../../base/text/nearest.ts';
 import {
   kindOfKey,
   type Preset,
@@ -6,12 +6,12 @@ import {
   unmodelledAt,
   votersAt,
   withoutSection,
-} from '../../protocol/presets/preset.js';
-import { offering, removing } from '../fixes/fix.js';
-import { findPreset, findProtocol } from '../registry.js';
-import { type ConfigTree, flattened } from '../text/config-files.js';
-import { didYouMean, type Problems } from '../text/problem.js';
-import { checkKeys, listed, readGiven, readSection, unknownName } from '../text/section.js';
+} from '../../protocol/presets/preset.ts';
+import { offering, removing } from '../fixes/fix.ts';
+import { findPreset, findProtocol } from '../registry.ts';
+import { type ConfigTree, flattened } from '../text/config-files.ts';
+import { didYouMean, type Problems } from '../text/problem.ts';
+import { checkKeys, listed, readGiven, readSection, unknownName } from '../text/section.ts';
 import {
   described,
   entryOf,
@@ -21,11 +21,11 @@ import {
   type Tree,
   textOf,
   valueAt,
-} from '../text/tree.js';
-import { asksForDefault } from './default-option.js';
-import { presetOptions } from './preset-options.js';
-import { settingsOf } from './preset-settings.js';
-import type { ProtocolChoice, Reading } from './topology.js';
+} from '../text/tree.ts';
+import { asksForDefault } from './default-option.ts';
+import { presetOptions } from './preset-options.ts';
+import { settingsOf } from './preset-settings.ts';
+import type { ProtocolChoice, Reading } from './topology.ts';
 
 /** Reads `protocol: { preset: etcd, election-timeout: 1000 }`. Options of the underlying protocol override those of the preset. */
 export function readPreset(tree: MapTree, name: Tree, reading: Reading): ProtocolChoice | null {

@@ -1,11 +1,11 @@
-import { namesFrom } from '../answers.js';
-import { type Fix, removing, renames, renaming, replacing } from '../fixes/fix.js';
-import { otherPlaces } from '../fixes/misplaced.js';
-import { loadersIn, withSelectedPlugin } from '../plugin-loader.js';
-import { findPreset, findProtocol, isProtocolFile } from '../registry.js';
-import type { Scenario } from '../scenario.js';
-import { replacesUserClass } from '../server-classes.js';
-import { listed, readSection } from '../text/section.js';
+import { namesFrom } from '../answers.ts';
+import { type Fix, removing, renames, renaming, replacing } from '../fixes/fix.ts';
+import { otherPlaces } from '../fixes/misplaced.ts';
+import { loadersIn, withSelectedPlugin } from '../plugin-loader.ts';
+import { findPreset, findProtocol, isProtocolFile } from '../registry.ts';
+import type { Scenario } from '../scenario.ts';
+import { replacesUserClass } from '../server-classes.ts';
+import { listed, readSection } from '../text/section.ts';
 import {
   described,
   entryOf,
@@ -16,13 +16,13 @@ import {
   type Tree,
   textOf,
   valueAt,
-} from '../text/tree.js';
-import { withScaledDefaults } from '../time-scale.js';
-import { warnAboutUnusedOptions } from '../warnings/options.js';
-import { asksForDefault } from './default-option.js';
-import { demandedOf } from './eventually.js';
-import { readPreset } from './preset.js';
-import { drawnFrom, type ProtocolChoice, type Reading } from './topology.js';
+} from '../text/tree.ts';
+import { withScaledDefaults } from '../time-scale.ts';
+import { warnAboutUnusedOptions } from '../warnings/options.ts';
+import { asksForDefault } from './default-option.ts';
+import { demandedOf } from './eventually.ts';
+import { readPreset } from './preset.ts';
+import { drawnFrom, type ProtocolChoice, type Reading } from './topology.ts';
 
 /**
  * Reads the normalised field `protocol`, such as `{ use: raft, heartbeat: 50ms }`. Returns null if the protocol is

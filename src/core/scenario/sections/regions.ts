@@ -1,12 +1,12 @@
-import type { Distribution } from '../../sim/random/distribution.js';
-import type { Regions } from '../cluster-plan.js';
-import { DISTRIBUTION_MAPS } from '../fields/distribution-map.js';
-import { readLeaf } from '../fields/leaf.js';
-import type { LinkRule } from '../scenario.js';
-import { asMap, unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree } from '../text/tree.js';
-import { SELECTOR_NAMES } from './faults/target.js';
-import type { Reading } from './topology.js';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import type { Regions } from '../cluster-plan.ts';
+import { DISTRIBUTION_MAPS } from '../fields/distribution-map.ts';
+import { readLeaf } from '../fields/leaf.ts';
+import type { LinkRule } from '../scenario.ts';
+import { asMap, unknownName } from '../text/section.ts';
+import { described, type MapTree, type Tree } from '../text/tree.ts';
+import { SELECTOR_NAMES } from './faults/target.ts';
+import type { Reading } from './topology.ts';
 
 /** The nodes and clients that can be assigned to a region. */
 export interface RegionCandidates {

@@ -1,15 +1,15 @@
-import { constant } from '../../sim/random/distributions.js';
-import { RUN_FIELDS } from '../fields/table.js';
-import { phasesOf } from '../phases.js';
-import { loaderOf } from '../plugin-loader.js';
-import { recoveryAllowanceUs } from '../recovery-allowance.js';
-import type { Scenario, SeedRange } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import { asMap, readSection, unknownName } from '../text/section.js';
-import { described, type Tree, textOf, valueAt } from '../text/tree.js';
-import { latest, plannedFaults, timeOf } from './faults/schedule.js';
-import { parseSeedItem, parseSeeds, sharedSeed } from './seeds.js';
-import type { ProtocolChoice, Reading } from './topology.js';
+import { constant } from '../../sim/random/distributions.ts';
+import { RUN_FIELDS } from '../fields/table.ts';
+import { phasesOf } from '../phases.ts';
+import { loaderOf } from '../plugin-loader.ts';
+import { recoveryAllowanceUs } from '../recovery-allowance.ts';
+import type { Scenario, SeedRange } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import { asMap, readSection, unknownName } from '../text/section.ts';
+import { described, type Tree, textOf, valueAt } from '../text/tree.ts';
+import { latest, plannedFaults, timeOf } from './faults/schedule.ts';
+import { parseSeedItem, parseSeeds, sharedSeed } from './seeds.ts';
+import type { ProtocolChoice, Reading } from './topology.ts';
 
 /** The maximum length of a run. Virtual time must stay well below 2⁵³ microseconds. */
 const LONGEST_US = 1000 * 24 * 3_600_000_000;

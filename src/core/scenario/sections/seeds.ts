@@ -1,6 +1,6 @@
-import type { Parsed } from '../fields/quantity.js';
-import type { SeedRange } from '../scenario.js';
-import { shortened } from '../text/tree.js';
+import type { Parsed } from '../fields/quantity.ts';
+import type { SeedRange } from '../scenario.ts';
+import { shortened } from '../text/tree.ts';
 
 const EXPECTED = 'a range such as 1..200, or a count such as 200';
 

@@ -1,12 +1,12 @@
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { WorkloadDefinition } from '../../workloads/workload.js';
-import { namesFrom } from '../answers.js';
-import type { Regions, ServerPlan } from '../cluster-plan.js';
-import type { Registry } from '../registry.js';
-import type { Scenario } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import type { MapTree, Span } from '../text/tree.js';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { WorkloadDefinition } from '../../workloads/workload.ts';
+import { namesFrom } from '../answers.ts';
+import type { Regions, ServerPlan } from '../cluster-plan.ts';
+import type { Registry } from '../registry.ts';
+import type { Scenario } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import type { MapTree, Span } from '../text/tree.ts';
 
 /** The context that all section parsers share. */
 export interface Reading {

@@ -1,5 +1,5 @@
-import { type ConfigFile, pathFrom } from './scenario-text.js';
-import { type MapTree, type Span, type Tree, textOf } from './tree.js';
+import { type ConfigFile, pathFrom } from './scenario-text.ts';
+import { type MapTree, type Span, type Tree, textOf } from './tree.ts';
 
 export type ConfigTree = MapTree & Pick<ConfigFile, 'warning'>;
 

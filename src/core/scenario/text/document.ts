@@ -1,7 +1,7 @@
 import { isMap, isSeq, visit, Document as YamlDocument } from 'yaml';
-import { type LoadInput, settledTree } from '../load.js';
-import { dataOf, type Tree } from './tree.js';
-import { MERGE_KEY } from './yaml.js';
+import { type LoadInput, settledTree } from '../load.ts';
+import { dataOf, type Tree } from './tree.ts';
+import { MERGE_KEY } from './yaml.ts';
 
 /** A scenario file as plain data. Its JSON encoding is also a valid scenario file. */
 export type Document = Readonly<Record<string, unknown>>;

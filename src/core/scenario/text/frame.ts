@@ -1,5 +1,5 @@
-import { printable, visible, widthOf } from '../../base/text/display.js';
-import type { Problem } from './problem.js';
+import { printable, visible, widthOf } from '../../base/text/display.ts';
+import type { Problem } from './problem.ts';
 
 /** Functions that colour a string. Chalk implements this interface. */
 export interface Painter {

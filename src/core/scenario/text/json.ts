@@ -1,5 +1,5 @@
-import type { MapEntry, Source, Tree } from './tree.js';
-import { DEEPEST } from './yaml-limits.js';
+import type { MapEntry, Source, Tree } from './tree.ts';
+import { DEEPEST } from './yaml-limits.ts';
 
 /**
  * The maximum length of a text for this parser. Longer texts are left to the YAML parser, because they may exceed its

@@ -1,5 +1,5 @@
-import { SCENARIO_FIELDS } from '../fields/table.js';
-import { entryOf, isNothing, type MapTree, type Tree, withEntry } from './tree.js';
+import { SCENARIO_FIELDS } from '../fields/table.ts';
+import { entryOf, isNothing, type MapTree, type Tree, withEntry } from './tree.ts';
 
 /** Expands shorthands so that dotted paths resolve: `protocol: raft` becomes `protocol: { use: raft }`. */
 export function normalised(root: MapTree): MapTree {

@@ -1,6 +1,6 @@
-import { countUpTo } from '../../base/collections/sorted.js';
-import { type Edit, type Fix, replacing, suggestionOf } from '../fixes/fix.js';
-import { type BasePosition, depthOf, type Span } from './tree.js';
+import { countUpTo } from '../../base/collections/sorted.ts';
+import { type Edit, type Fix, replacing, suggestionOf } from '../fixes/fix.ts';
+import { type BasePosition, depthOf, type Span } from './tree.ts';
 
 /**
  * The kinds of warning that code acts on. `unused-setting` is a setting that other settings make irrelevant, `zero-fault` is a

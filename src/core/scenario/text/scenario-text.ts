@@ -1,6 +1,6 @@
-import { Problems, positionOf } from './problem.js';
-import { sourceOf, valueAt } from './tree.js';
-import { parseYaml } from './yaml.js';
+import { Problems, positionOf } from './problem.ts';
+import { sourceOf, valueAt } from './tree.ts';
+import { parseYaml } from './yaml.ts';
 
 /** A scenario file with the files that it refers to, so that workers, artifacts and pages need no file system. */
 export interface ScenarioText {

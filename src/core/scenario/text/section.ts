@@ -1,14 +1,14 @@
-import { currentName, withAliasedValues } from '../../options/aliases.js';
-import { differenceBetween, expressedElsewhere, suggestName, synonymsOf } from '../../options/synonyms.js';
-import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.js';
-import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.js';
-import { SCENARIO_FIELDS } from '../fields/table.js';
-import { onOneLine } from '../fixes/apply.js';
-import { type Fix, renames, replacing } from '../fixes/fix.js';
-import { otherPlaces } from '../fixes/misplaced.js';
-import type { Problems } from './problem.js';
-import { SHAPE_EXAMPLES } from './shape-examples.js';
-import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree, textOf } from './tree.js';
+import { currentName, withAliasedValues } from '../../options/aliases.ts';
+import { differenceBetween, expressedElsewhere, suggestName, synonymsOf } from '../../options/synonyms.ts';
+import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.ts';
+import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.ts';
+import { SCENARIO_FIELDS } from '../fields/table.ts';
+import { onOneLine } from '../fixes/apply.ts';
+import { type Fix, renames, replacing } from '../fixes/fix.ts';
+import { otherPlaces } from '../fixes/misplaced.ts';
+import type { Problems } from './problem.ts';
+import { SHAPE_EXAMPLES } from './shape-examples.ts';
+import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree, textOf } from './tree.ts';
 
 /** Returns candidate fixes for an unknown field, apart from renaming it. */
 type Elsewhere = (entry: MapEntry) => readonly Fix[];

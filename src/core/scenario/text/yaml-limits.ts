@@ -1,5 +1,5 @@
 import { Lexer } from 'yaml';
-import { megabytes } from '../../base/text/quantities.js';
+import { megabytes } from '../../base/text/quantities.ts';
 
 /** Scenario files are small, so oversized input is rejected before parsing. */
 export const LARGEST_FILE = 1_000_000;

@@ -9,12 +9,12 @@ import {
   type Scalar,
   type Node as YamlNode,
 } from 'yaml';
-import { renames, replacing, textAt } from '../fixes/fix.js';
-import { parseCompactJson } from './json.js';
-import { type Advice, type Problems, placeOf } from './problem.js';
-import { described, type MapEntry, type ScalarTree, type Source, type Span, shortened, type Tree } from './tree.js';
-import { DEEPEST, refusalOf } from './yaml-limits.js';
-import { slipOf } from './yaml-slips.js';
+import { renames, replacing, textAt } from '../fixes/fix.ts';
+import { parseCompactJson } from './json.ts';
+import { type Advice, type Problems, placeOf } from './problem.ts';
+import { described, type MapEntry, type ScalarTree, type Source, type Span, shortened, type Tree } from './tree.ts';
+import { DEEPEST, refusalOf } from './yaml-limits.ts';
+import { slipOf } from './yaml-slips.ts';
 
 /** The maximum number of values after alias expansion. */
 const LARGEST_TREE = 100_000;

@@ -1,9 +1,9 @@
-import { asSeconds } from '../../base/text/written-durations.js';
-import type { Metric } from '../../metrics/metric.js';
-import { percentOf } from '../../metrics/statistics/statistics.js';
-import type { MetricExpectation, Scenario } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import type { Span } from '../text/tree.js';
+import { asSeconds } from '../../base/text/written-durations.ts';
+import type { Metric } from '../../metrics/metric.ts';
+import { percentOf } from '../../metrics/statistics/statistics.ts';
+import type { MetricExpectation, Scenario } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import type { Span } from '../text/tree.ts';
 
 /** Warns about a metric bound that can never be violated or that checks only the best samples. */
 export function warnAboutBound(

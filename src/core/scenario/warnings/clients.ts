@@ -1,8 +1,8 @@
-import { progress } from '../../checkers/liveness/progress.js';
-import type { Scenario } from '../scenario.js';
-import { demandedOf } from '../sections/eventually.js';
-import type { Problems } from '../text/problem.js';
-import { entryOf, type Tree } from '../text/tree.js';
+import { progress } from '../../checkers/liveness/progress.ts';
+import type { Scenario } from '../scenario.ts';
+import { demandedOf } from '../sections/eventually.ts';
+import type { Problems } from '../text/problem.ts';
+import { entryOf, type Tree } from '../text/tree.ts';
 
 /** Warns about client settings that determine the verdict regardless of how the protocol behaves. */
 export function warnAboutClients(tree: Tree | null, scenario: Scenario, problems: Problems): void {

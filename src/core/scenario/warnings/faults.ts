@@ -1,10 +1,10 @@
-import type { FaultEntry, Target } from '../../faults/fault.js';
-import { faultOf, hasDuration } from '../../faults/traits.js';
-import type { Scenario } from '../scenario.js';
-import type { VerbPart } from '../sections/faults/fault-entry.js';
-import { drawnFrom } from '../sections/topology.js';
-import type { Problems } from '../text/problem.js';
-import { valueAt } from '../text/tree.js';
+import type { FaultEntry, Target } from '../../faults/fault.ts';
+import { faultOf, hasDuration } from '../../faults/traits.ts';
+import type { Scenario } from '../scenario.ts';
+import type { VerbPart } from '../sections/faults/fault-entry.ts';
+import { drawnFrom } from '../sections/topology.ts';
+import type { Problems } from '../text/problem.ts';
+import { valueAt } from '../text/tree.ts';
 
 /**
  * Warns about scripted faults that do less than they appear to. Faults that turn out to have no effect in a run are

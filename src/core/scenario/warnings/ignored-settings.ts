@@ -1,9 +1,9 @@
 // Names the fields that a file writes, but that its runs do not use.
 
-import { workloads } from '../../workloads/registry.js';
-import { keySettingsOf } from '../../workloads/workload.js';
-import type { Scenario } from '../scenario.js';
-import { depthOf, type MapTree, type Span, treeAt } from '../text/tree.js';
+import { workloads } from '../../workloads/registry.ts';
+import { keySettingsOf } from '../../workloads/workload.ts';
+import type { Scenario } from '../scenario.ts';
+import { depthOf, type MapTree, type Span, treeAt } from '../text/tree.ts';
 
 /** A scenario, and the merged file from which it was assembled. */
 export interface Expanded {

@@ -1,7 +1,7 @@
-import type { Regions } from '../cluster-plan.js';
-import type { LinkRule } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import type { Span } from '../text/tree.js';
+import type { Regions } from '../cluster-plan.ts';
+import type { LinkRule } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import type { Span } from '../text/tree.ts';
 
 /** Warns about a rule that sets the latency from one region to another if no rule sets it for the reverse direction. */
 export function warnAboutOneWayLatency(

@@ -1,10 +1,10 @@
 // Only a user's own file gets these notes. A hunt discards a generated scenario that has a new warning or note, so a
 // note in `assemble` would keep it from trying valid scenarios.
 
-import type { Scenario } from '../scenario.js';
-import { Problems } from '../text/problem.js';
-import { type Expanded, type Note, unusedKeys } from './ignored-settings.js';
-import { shortTimeouts } from './short-timeouts.js';
+import type { Scenario } from '../scenario.ts';
+import { Problems } from '../text/problem.ts';
+import { type Expanded, type Note, unusedKeys } from './ignored-settings.ts';
+import { shortTimeouts } from './short-timeouts.ts';
 
 /** Adds the notes to the scenarios of one file. Variants share a note, so that a report can print it once. */
 export function withNotes(chosen: readonly Expanded[], isStored: boolean, problems: Problems): readonly Scenario[] {

@@ -1,7 +1,7 @@
-import type { ProtocolDefinition } from '../../protocol/definition.js';
-import type { Scenario } from '../scenario.js';
-import type { Problems } from '../text/problem.js';
-import type { Tree } from '../text/tree.js';
+import type { ProtocolDefinition } from '../../protocol/definition.ts';
+import type { Scenario } from '../scenario.ts';
+import type { Problems } from '../text/problem.ts';
+import type { Tree } from '../text/tree.ts';
 
 /** Warns about options that have no effect because they require a different value of another option. */
 export function warnAboutUnusedOptions(

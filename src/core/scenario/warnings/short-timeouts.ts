@@ -1,14 +1,14 @@
-import { duration } from '../../base/text/quantities.js';
-import type { Field } from '../../options/fields.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { Distribution } from '../../sim/random/distribution.js';
-import { withinBounds } from '../../sim/random/distributions.js';
-import type { Scenario } from '../scenario.js';
-import { Problems } from '../text/problem.js';
-import { readGiven } from '../text/section.js';
-import { entryOf, type MapTree, valueAt } from '../text/tree.js';
-import { DELAYS_PER_ROUND_TRIP, factorFor, scaledDefault, type Wait, waitOf } from '../time-scale.js';
-import type { Expanded, Note } from './ignored-settings.js';
+import { duration } from '../../base/text/quantities.ts';
+import type { Field } from '../../options/fields.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { Distribution } from '../../sim/random/distribution.ts';
+import { withinBounds } from '../../sim/random/distributions.ts';
+import type { Scenario } from '../scenario.ts';
+import { Problems } from '../text/problem.ts';
+import { readGiven } from '../text/section.ts';
+import { entryOf, type MapTree, valueAt } from '../text/tree.ts';
+import { DELAYS_PER_ROUND_TRIP, factorFor, scaledDefault, type Wait, waitOf } from '../time-scale.ts';
+import type { Expanded, Note } from './ignored-settings.ts';
 
 /** Finds the timeouts that can expire before the responses that they wait for usually arrive. */
 export function shortTimeouts({ scenario, tree }: Expanded): readonly Note[] {

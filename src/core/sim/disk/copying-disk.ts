@@ -1,5 +1,5 @@
-import { type CopyWatcher, copyOf, OF_ENGINE } from '../copy.js';
-import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
+import { type CopyWatcher, copyOf, OF_ENGINE } from '../copy.ts';
+import type { Cell, Disk, DiskMap, Log } from './disk-types.ts';
 
 /**
  * A view of a disk that copies every value that is written or read, as a real disk does. Only a write can then change

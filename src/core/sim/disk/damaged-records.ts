@@ -1,8 +1,8 @@
-import { drawIndex, type RandomStream } from '../random/random.js';
-import type { DiskDamage } from './disk-health.js';
-import type { StoredHandle } from './journal.js';
-import { StoredCell } from './stored-cell.js';
-import { StoredLog } from './stored-log.js';
+import { drawIndex, type RandomStream } from '../random/random.ts';
+import type { DiskDamage } from './disk-health.ts';
+import type { StoredHandle } from './journal.ts';
+import { StoredCell } from './stored-cell.ts';
+import { StoredLog } from './stored-log.ts';
 
 /** An entry of a log, or a whole cell or map. */
 interface DiskRecord {

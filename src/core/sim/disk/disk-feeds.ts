@@ -1,6 +1,6 @@
-import type { FeedTable } from '../listening/feed-table.js';
-import type { NodeId } from '../message.js';
-import type { DiskWatcher } from './journal.js';
+import type { FeedTable } from '../listening/feed-table.ts';
+import type { NodeId } from '../message.ts';
+import type { DiskWatcher } from './journal.ts';
 
 /** Forwards one disk's writes to the listeners. */
 export class DiskFeeds implements DiskWatcher {

@@ -1,4 +1,4 @@
-import type { FileFault } from './disk-health.js';
+import type { FileFault } from './disk-health.ts';
 
 /** The name under which traces and triggers know the changes to files. */
 export const FILES = 'files';

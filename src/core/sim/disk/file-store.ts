@@ -1,7 +1,7 @@
-import type { Microseconds } from '../message.js';
-import type { RandomStream } from '../random/random.js';
-import type { Corruption, DiskDamage, DiskHealth } from './disk-health.js';
-import type { Journal, StoredHandle } from './journal.js';
+import type { Microseconds } from '../message.ts';
+import type { RandomStream } from '../random/random.ts';
+import type { Corruption, DiskDamage, DiskHealth } from './disk-health.ts';
+import type { Journal, StoredHandle } from './journal.ts';
 
 /** A change to a file or directory that a crash has undone. Paths are the current ones, with one character per byte. */
 export interface UndoneChange {

@@ -1,4 +1,4 @@
-import { Fifo, type Linked } from '../events/fifo.js';
+import { Fifo, type Linked } from '../events/fifo.ts';
 
 /** The interface between the journal and a file on a simulated disk. */
 export interface StoredHandle {

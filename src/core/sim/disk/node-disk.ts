@@ -1,12 +1,12 @@
-import type { RandomStream } from '../random/random.js';
-import { DamagedRecords } from './damaged-records.js';
-import { type DiskDamage, DiskHealth } from './disk-health.js';
-import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
-import type { DiskDevice, FileStore } from './file-store.js';
-import { Journal, type StoredHandle } from './journal.js';
-import { StoredCell } from './stored-cell.js';
-import { StoredLog } from './stored-log.js';
-import { StoredMap } from './stored-map.js';
+import type { RandomStream } from '../random/random.ts';
+import { DamagedRecords } from './damaged-records.ts';
+import { type DiskDamage, DiskHealth } from './disk-health.ts';
+import type { Cell, Disk, DiskMap, Log } from './disk-types.ts';
+import type { DiskDevice, FileStore } from './file-store.ts';
+import { Journal, type StoredHandle } from './journal.ts';
+import { StoredCell } from './stored-cell.ts';
+import { StoredLog } from './stored-log.ts';
+import { StoredMap } from './stored-map.ts';
 
 /** A node's disk. The disk and its handles persist across the node's incarnations. */
 export class NodeDisk implements Disk {

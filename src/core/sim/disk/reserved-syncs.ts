@@ -1,5 +1,5 @@
-import { Fifo, type Linked } from '../events/fifo.js';
-import type { Microseconds } from '../message.js';
+import { Fifo, type Linked } from '../events/fifo.ts';
+import type { Microseconds } from '../message.ts';
 
 export interface ReservedSync extends Linked<ReservedSync> {
   /** The number of the last write that the sync covers. */

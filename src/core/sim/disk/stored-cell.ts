@@ -1,6 +1,6 @@
-import { isEqual } from '../plain-data.js';
-import type { Cell } from './disk-types.js';
-import type { Journal, StoredHandle } from './journal.js';
+import { isEqual } from '../plain-data.ts';
+import type { Cell } from './disk-types.ts';
+import type { Journal, StoredHandle } from './journal.ts';
 
 interface CellWrite<T> {
   readonly before: T;

@@ -1,6 +1,6 @@
-import { RollingHash } from '../hash.js';
-import type { Log } from './disk-types.js';
-import type { Journal, StoredHandle } from './journal.js';
+import { RollingHash } from '../hash.ts';
+import type { Log } from './disk-types.ts';
+import type { Journal, StoredHandle } from './journal.ts';
 
 /** The undo record for one write to a log. */
 type Undo<Entry> =

@@ -1,6 +1,6 @@
-import { isEqual } from '../plain-data.js';
-import type { DiskMap } from './disk-types.js';
-import type { Journal, StoredHandle } from './journal.js';
+import { isEqual } from '../plain-data.ts';
+import type { DiskMap } from './disk-types.ts';
+import type { Journal, StoredHandle } from './journal.ts';
 
 interface MapWrite<Value, Key> {
   readonly key: Key;

@@ -1,5 +1,5 @@
-import type { SimulationEvent } from './event.js';
-import { type EventQueue, isBefore } from './event-queue.js';
+import type { SimulationEvent } from './event.ts';
+import { type EventQueue, isBefore } from './event-queue.ts';
 
 /** A binary heap, used for large sets of events that are rarely accessed. */
 export class BinaryHeap implements EventQueue {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../message.js';
-import type { World } from '../world.js';
+import type { NodeId } from '../message.ts';
+import type { World } from '../world.ts';
 import {
   DELIVERY,
   DISCONNECT,
@@ -12,7 +12,7 @@ import {
   SYNC,
   TIMEOUT,
   WORK,
-} from './event.js';
+} from './event.ts';
 
 /** What a program sees of each TCP segment. The segments' own names appear nowhere in its code. */
 const SEGMENTS: ReadonlyMap<string, string> = new Map([

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../message.js';
-import type { SimulationEvent } from './event.js';
+import type { Microseconds } from '../message.ts';
+import type { SimulationEvent } from './event.ts';
 
 /** Pending events, ordered by time and then by sequence number. */
 export interface EventQueue {

@@ -1,8 +1,8 @@
-import { hashName } from '../hash.js';
-import type { DropReason } from '../listening/listener.js';
-import type { Message, Microseconds } from '../message.js';
-import type { MessageType } from '../network/message-types.js';
-import type { Handler } from '../node.js';
+import { hashName } from '../hash.ts';
+import type { DropReason } from '../listening/listener.ts';
+import type { Message, Microseconds } from '../message.ts';
+import type { MessageType } from '../network/message-types.ts';
+import type { Handler } from '../node.ts';
 
 /** A message reaches its receiver. */
 export const DELIVERY = 1;

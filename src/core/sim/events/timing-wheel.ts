@@ -1,6 +1,6 @@
-import { BinaryHeap } from './binary-heap.js';
-import type { SimulationEvent } from './event.js';
-import { type EventQueue, isBefore } from './event-queue.js';
+import { BinaryHeap } from './binary-heap.ts';
+import type { SimulationEvent } from './event.ts';
+import { type EventQueue, isBefore } from './event-queue.ts';
 
 /**
  * The number of slots per wheel. A near slot spans one microsecond, and a far slot spans one turn of the near wheel.

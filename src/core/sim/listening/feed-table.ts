@@ -1,6 +1,6 @@
-import { hashName } from '../hash.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import { NameTable } from '../name-table.js';
+import { hashName } from '../hash.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import { NameTable } from '../name-table.ts';
 import {
   type DropReason,
   type FaultEffect,
@@ -9,9 +9,9 @@ import {
   type Listener,
   listenerMethod,
   type SecondResponse,
-} from './listener.js';
-import { ListenerIndex } from './listener-index.js';
-import { isObservationKind, type Observation } from './observation.js';
+} from './listener.ts';
+import { ListenerIndex } from './listener-index.ts';
+import { isObservationKind, type Observation } from './observation.ts';
 
 /** A listener and its cached callback. */
 interface Subscriber {

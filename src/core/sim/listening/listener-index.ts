@@ -1,4 +1,4 @@
-import type { Listener } from './listener.js';
+import type { Listener } from './listener.ts';
 
 /** A listener that implements method `K`. */
 type Implementer<K extends string> = Listener & Record<K, never>;

@@ -1,6 +1,6 @@
-import { nearest } from '../../base/text/nearest.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import { type CustomObservation, type Observation, type Observations, standardKinds } from './observation.js';
+import { nearest } from '../../base/text/nearest.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import { type CustomObservation, type Observation, type Observations, standardKinds } from './observation.ts';
 
 type Pascal<S extends string> = S extends `${infer Head}${'-' | ':'}${infer Tail}`
   ? `${Capitalize<Head>}${Pascal<Tail>}`

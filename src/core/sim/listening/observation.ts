@@ -1,6 +1,6 @@
-import type { DiskDamage } from '../disk/disk-health.js';
-import type { UndoneChange } from '../disk/file-store.js';
-import type { NodeId } from '../message.js';
+import type { DiskDamage } from '../disk/disk-health.ts';
+import type { UndoneChange } from '../disk/file-store.ts';
+import type { NodeId } from '../message.ts';
 
 /**
  * The standard observations reported by nodes (through `this.observe`), clients and the engine. Properties, metrics and

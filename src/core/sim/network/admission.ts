@@ -1,12 +1,12 @@
-import type { Core } from '../core.js';
-import type { SimulationEvent } from '../events/event.js';
-import type { DropReason } from '../listening/listener.js';
-import type { Microseconds, NodeId } from '../message.js';
-import type { Machine } from '../process/machine.js';
-import { allowsDuplicates, type Duplicator, delivery } from './delivery.js';
-import type { FifoLinks } from './fifo-links.js';
-import type { HeldMessages } from './held-messages.js';
-import type { Network } from './network.js';
+import type { Core } from '../core.ts';
+import type { SimulationEvent } from '../events/event.ts';
+import type { DropReason } from '../listening/listener.ts';
+import type { Microseconds, NodeId } from '../message.ts';
+import type { Machine } from '../process/machine.ts';
+import { allowsDuplicates, type Duplicator, delivery } from './delivery.ts';
+import type { FifoLinks } from './fifo-links.ts';
+import type { HeldMessages } from './held-messages.ts';
+import type { Network } from './network.ts';
 
 /** What a step of the admission has done with a message. */
 type Outcome =

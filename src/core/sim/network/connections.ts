@@ -1,8 +1,8 @@
-import type { Core } from '../core.js';
-import { DISCONNECT, SimulationEvent } from '../events/event.js';
-import type { Listener } from '../listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { Executor } from '../process/executor.js';
+import type { Core } from '../core.ts';
+import { DISCONNECT, SimulationEvent } from '../events/event.ts';
+import type { Listener } from '../listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { Executor } from '../process/executor.ts';
 
 /** The delay before a node detects that a connection has broken (200 ms). */
 export const DISCONNECT_TIMEOUT: Microseconds = 200_000;

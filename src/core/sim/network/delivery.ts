@@ -1,7 +1,7 @@
-import { DELIVERY, SimulationEvent } from '../events/event.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { Machine } from '../process/machine.js';
-import type { MessageType } from './message-types.js';
+import { DELIVERY, SimulationEvent } from '../events/event.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { Machine } from '../process/machine.ts';
+import type { MessageType } from './message-types.ts';
 
 /** Returns the event at which a message arrives. The caller must queue it. */
 export function delivery(

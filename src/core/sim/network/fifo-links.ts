@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../events/event.js';
-import type { NodeId } from '../message.js';
-import type { Machine } from '../process/machine.js';
-import type { Connections } from './connections.js';
-import { addressedIncarnation } from './delivery.js';
-import type { Network } from './network.js';
+import type { SimulationEvent } from '../events/event.ts';
+import type { NodeId } from '../message.ts';
+import type { Machine } from '../process/machine.ts';
+import type { Connections } from './connections.ts';
+import { addressedIncarnation } from './delivery.ts';
+import type { Network } from './network.ts';
 
 /**
  * Answers questions about the links that keep their messages in order, and changes nothing.

@@ -1,6 +1,6 @@
-import type { Core } from '../core.js';
-import type { SimulationEvent } from '../events/event.js';
-import type { NodeId } from '../message.js';
+import type { Core } from '../core.ts';
+import type { SimulationEvent } from '../events/event.ts';
+import type { NodeId } from '../message.ts';
 
 interface Held {
   readonly event: SimulationEvent;

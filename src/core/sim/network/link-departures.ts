@@ -1,12 +1,12 @@
-import type { Core } from '../core.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { Machine } from '../process/machine.js';
-import { allowsDuplicates, type Duplicator, delivery } from './delivery.js';
-import type { FifoLinks } from './fifo-links.js';
-import { CORRUPTED, DUPLICATED, type Fate, LOST } from './link.js';
-import type { LinkTrouble } from './link-trouble.js';
-import type { Interception, MessageType } from './message-types.js';
-import type { Network } from './network.js';
+import type { Core } from '../core.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { Machine } from '../process/machine.ts';
+import { allowsDuplicates, type Duplicator, delivery } from './delivery.ts';
+import type { FifoLinks } from './fifo-links.ts';
+import { CORRUPTED, DUPLICATED, type Fate, LOST } from './link.ts';
+import type { LinkTrouble } from './link-trouble.ts';
+import type { Interception, MessageType } from './message-types.ts';
+import type { Network } from './network.ts';
 
 /** The time of a delivery until the link's queue has planned it. */
 const UNPLANNED: Microseconds = 0;

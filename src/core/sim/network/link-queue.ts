@@ -1,7 +1,7 @@
-import type { Core } from '../core.js';
-import { RESET, type SimulationEvent } from '../events/event.js';
-import { Fifo, type Linked } from '../events/fifo.js';
-import type { Message, Microseconds } from '../message.js';
+import type { Core } from '../core.ts';
+import { RESET, type SimulationEvent } from '../events/event.ts';
+import { Fifo, type Linked } from '../events/fifo.ts';
+import type { Message, Microseconds } from '../message.ts';
 
 export const UNLIMITED = Number.POSITIVE_INFINITY;
 

@@ -1,7 +1,7 @@
-import type { FaultEffect } from '../listening/listener.js';
-import type { Microseconds } from '../message.js';
-import type { Distribution } from '../random/distribution.js';
-import type { RandomStream } from '../random/random.js';
+import type { FaultEffect } from '../listening/listener.ts';
+import type { Microseconds } from '../message.ts';
+import type { Distribution } from '../random/distribution.ts';
+import type { RandomStream } from '../random/random.ts';
 
 /** The effect of one fault on a link. Probabilities range from 0 to 1, and delays are in microseconds. */
 export interface Degradation {

@@ -1,10 +1,10 @@
-import type { SimulationEvent } from '../events/event.js';
-import type { Microseconds } from '../message.js';
-import type { Distribution } from '../random/distribution.js';
-import { type RandomStream, randomStream } from '../random/random.js';
-import type { StreamTable } from '../random/stream-table.js';
-import { type LinkQueue, UNLIMITED } from './link-queue.js';
-import { type Degradation, LinkTrouble } from './link-trouble.js';
+import type { SimulationEvent } from '../events/event.ts';
+import type { Microseconds } from '../message.ts';
+import type { Distribution } from '../random/distribution.ts';
+import { type RandomStream, randomStream } from '../random/random.ts';
+import type { StreamTable } from '../random/stream-table.ts';
+import { type LinkQueue, UNLIMITED } from './link-queue.ts';
+import { type Degradation, LinkTrouble } from './link-trouble.ts';
 
 /** The behavior of one directed link. Probabilities range from 0 to 1. */
 export interface LinkOptions {

@@ -1,5 +1,5 @@
-import { hashName } from '../hash.js';
-import type { Message, NodeId } from '../message.js';
+import { hashName } from '../hash.ts';
+import type { Message, NodeId } from '../message.ts';
 
 /** An interceptor's decision about a message. A dropped message is neither delayed nor duplicated. */
 export interface Interception {

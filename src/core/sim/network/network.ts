@@ -1,12 +1,12 @@
-import { assert } from '../../base/assert.js';
-import type { Core } from '../core.js';
-import { RollingHash } from '../hash.js';
-import type { Microseconds } from '../message.js';
-import type { Distribution } from '../random/distribution.js';
-import { StreamTable, WIDTH } from '../random/stream-table.js';
-import { DeliveryThresholds, type Fate, Link, type LinkOptions } from './link.js';
-import { LinkQueue, UNLIMITED } from './link-queue.js';
-import type { Degradation } from './link-trouble.js';
+import { assert } from '../../base/assert.ts';
+import type { Core } from '../core.ts';
+import { RollingHash } from '../hash.ts';
+import type { Microseconds } from '../message.ts';
+import type { Distribution } from '../random/distribution.ts';
+import { StreamTable, WIDTH } from '../random/stream-table.ts';
+import { DeliveryThresholds, type Fate, Link, type LinkOptions } from './link.ts';
+import { LinkQueue, UNLIMITED } from './link-queue.ts';
+import type { Degradation } from './link-trouble.ts';
 
 /** Precomputed parameters shared by all links with the same options. */
 class LinkProfile {

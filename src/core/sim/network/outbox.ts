@@ -1,10 +1,10 @@
-import type { Core } from '../core.js';
-import type { SimulationEvent } from '../events/event.js';
-import type { Message, NodeId } from '../message.js';
-import type { Executor } from '../process/executor.js';
-import { HeldMessage, type Machine } from '../process/machine.js';
-import { ORPHANED } from './message-types.js';
-import type { Transport } from './transport.js';
+import type { Core } from '../core.ts';
+import type { SimulationEvent } from '../events/event.ts';
+import type { Message, NodeId } from '../message.ts';
+import type { Executor } from '../process/executor.ts';
+import { HeldMessage, type Machine } from '../process/machine.ts';
+import { ORPHANED } from './message-types.ts';
+import type { Transport } from './transport.ts';
 
 /**
  * Holds each message until the sender's earlier writes are durable. Protocols that acknowledge writes depend on this

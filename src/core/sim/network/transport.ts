@@ -1,22 +1,22 @@
-import type { Lies } from '../byzantine.js';
-import { copyOf, SILENT } from '../copy.js';
-import type { Core } from '../core.js';
-import type { SimulationEvent } from '../events/event.js';
-import type { DropReason } from '../listening/listener.js';
-import type { Message, NodeId } from '../message.js';
-import { NameTable } from '../name-table.js';
-import type { Executor } from '../process/executor.js';
-import type { Machine } from '../process/machine.js';
-import { Admission } from './admission.js';
-import type { Connections } from './connections.js';
-import { delivery } from './delivery.js';
-import { FifoLinks } from './fifo-links.js';
-import { HeldMessages } from './held-messages.js';
-import { CARRIED } from './link.js';
-import { LinkDepartures } from './link-departures.js';
-import { type Interception, MessageType, PASS } from './message-types.js';
-import { ASK_LINK, type Network } from './network.js';
-import { WatchedDepartures } from './watched-departures.js';
+import type { Lies } from '../byzantine.ts';
+import { copyOf, SILENT } from '../copy.ts';
+import type { Core } from '../core.ts';
+import type { SimulationEvent } from '../events/event.ts';
+import type { DropReason } from '../listening/listener.ts';
+import type { Message, NodeId } from '../message.ts';
+import { NameTable } from '../name-table.ts';
+import type { Executor } from '../process/executor.ts';
+import type { Machine } from '../process/machine.ts';
+import { Admission } from './admission.ts';
+import type { Connections } from './connections.ts';
+import { delivery } from './delivery.ts';
+import { FifoLinks } from './fifo-links.ts';
+import { HeldMessages } from './held-messages.ts';
+import { CARRIED } from './link.ts';
+import { LinkDepartures } from './link-departures.ts';
+import { type Interception, MessageType, PASS } from './message-types.ts';
+import { ASK_LINK, type Network } from './network.ts';
+import { WatchedDepartures } from './watched-departures.ts';
 
 /**
  * Carries messages from their senders, over the links, to the handlers of their receivers. An ordinary message passes

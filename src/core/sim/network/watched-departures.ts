@@ -1,11 +1,11 @@
-import type { Lies } from '../byzantine.js';
-import type { Core } from '../core.js';
-import type { Message, NodeId } from '../message.js';
-import type { NameTable } from '../name-table.js';
-import type { Machine } from '../process/machine.js';
-import { type Duplicator, delivery } from './delivery.js';
-import type { LinkDepartures } from './link-departures.js';
-import { type Interception, type MessageType, ORPHANED, PASS } from './message-types.js';
+import type { Lies } from '../byzantine.ts';
+import type { Core } from '../core.ts';
+import type { Message, NodeId } from '../message.ts';
+import type { NameTable } from '../name-table.ts';
+import type { Machine } from '../process/machine.ts';
+import { type Duplicator, delivery } from './delivery.ts';
+import type { LinkDepartures } from './link-departures.ts';
+import { type Interception, type MessageType, ORPHANED, PASS } from './message-types.ts';
 
 /** The steps of `Transport` at which a message rejoins the ordinary path, and the state that they share. */
 interface OrdinaryPath extends Duplicator {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../message.js';
-import type { Program } from '../node-plan.js';
+import type { NodeId } from '../message.ts';
+import type { Program } from '../node-plan.ts';
 
 /**
  * A deployment that overrides a node's original code or configuration. The version takes effect the next time the

@@ -1,4 +1,4 @@
-import type { Machine } from './machine.js';
+import type { Machine } from './machine.ts';
 
 interface Installation {
   readonly deployment: number;

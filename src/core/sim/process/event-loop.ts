@@ -1,8 +1,8 @@
-import type { SimulationEvent } from '../events/event.js';
-import type { FaultEffect } from '../listening/listener.js';
-import type { Microseconds } from '../message.js';
-import type { Distribution } from '../random/distribution.js';
-import type { RandomStream } from '../random/random.js';
+import type { SimulationEvent } from '../events/event.ts';
+import type { FaultEffect } from '../listening/listener.ts';
+import type { Microseconds } from '../message.ts';
+import type { Distribution } from '../random/distribution.ts';
+import type { RandomStream } from '../random/random.ts';
 
 /** The part of `Core` with which an event loop postpones events. */
 interface Scheduler {

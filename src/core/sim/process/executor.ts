@@ -1,16 +1,16 @@
-import type { Core } from '../core.js';
-import type { DiskDamage } from '../disk/disk-health.js';
-import type { UndoneChange } from '../disk/file-store.js';
-import { ReservedSyncs } from '../disk/reserved-syncs.js';
-import { Fifo } from '../events/fifo.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { MessageType } from '../network/message-types.js';
-import type { Handler } from '../node.js';
-import type { Distribution } from '../random/distribution.js';
-import { drawIndex } from '../random/random.js';
-import { programOf } from './deployed-version.js';
-import type { Machine } from './machine.js';
-import type { ProcessHost } from './process-host.js';
+import type { Core } from '../core.ts';
+import type { DiskDamage } from '../disk/disk-health.ts';
+import type { UndoneChange } from '../disk/file-store.ts';
+import { ReservedSyncs } from '../disk/reserved-syncs.ts';
+import { Fifo } from '../events/fifo.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { MessageType } from '../network/message-types.ts';
+import type { Handler } from '../node.ts';
+import type { Distribution } from '../random/distribution.ts';
+import { drawIndex } from '../random/random.ts';
+import { programOf } from './deployed-version.ts';
+import type { Machine } from './machine.ts';
+import type { ProcessHost } from './process-host.ts';
 
 /** What the executor needs from the components that are built on it. */
 export interface ExecutorHooks {

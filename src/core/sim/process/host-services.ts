@@ -1,18 +1,18 @@
-import type { Membership } from '../membership.js';
-import type { NodeId } from '../message.js';
-import type { Network } from '../network/network.js';
-import type { Outbox } from '../network/outbox.js';
-import type { Transport } from '../network/transport.js';
-import type { Signatures } from '../signatures.js';
-import type { DrawnPhase } from '../time/timer-phase.js';
-import type { TimerService } from '../time/timer-service.js';
-import type { Executor } from './executor.js';
-import type { Machine } from './machine.js';
-import type { NodeFacts } from './node-facts.js';
-import type { ProgramLog } from './programs.js';
-import type { ServiceManager } from './service-manager.js';
-import type { Termination } from './termination.js';
-import type { WorkService } from './work.js';
+import type { Membership } from '../membership.ts';
+import type { NodeId } from '../message.ts';
+import type { Network } from '../network/network.ts';
+import type { Outbox } from '../network/outbox.ts';
+import type { Transport } from '../network/transport.ts';
+import type { Signatures } from '../signatures.ts';
+import type { DrawnPhase } from '../time/timer-phase.ts';
+import type { TimerService } from '../time/timer-service.ts';
+import type { Executor } from './executor.ts';
+import type { Machine } from './machine.ts';
+import type { NodeFacts } from './node-facts.ts';
+import type { ProgramLog } from './programs.ts';
+import type { ServiceManager } from './service-manager.ts';
+import type { Termination } from './termination.ts';
+import type { WorkService } from './work.ts';
 
 /** The part of a `Simulation` to which a host passes its process's calls. */
 export interface HostServices {

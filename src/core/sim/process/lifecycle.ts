@@ -1,14 +1,14 @@
-import { assert } from '../../base/assert.js';
-import type { Core } from '../core.js';
-import { nodeEvent, type SimulationEvent, START } from '../events/event.js';
-import type { Microseconds, NodeId } from '../message.js';
-import type { Network } from '../network/network.js';
-import type { Outbox } from '../network/outbox.js';
-import type { TimerService } from '../time/timer-service.js';
-import type { DeployedVersion } from './deployed-version.js';
-import { Deployments } from './deployments.js';
-import type { Executor } from './executor.js';
-import type { Machine } from './machine.js';
+import { assert } from '../../base/assert.ts';
+import type { Core } from '../core.ts';
+import { nodeEvent, type SimulationEvent, START } from '../events/event.ts';
+import type { Microseconds, NodeId } from '../message.ts';
+import type { Network } from '../network/network.ts';
+import type { Outbox } from '../network/outbox.ts';
+import type { TimerService } from '../time/timer-service.ts';
+import type { DeployedVersion } from './deployed-version.ts';
+import { Deployments } from './deployments.ts';
+import type { Executor } from './executor.ts';
+import type { Machine } from './machine.ts';
 
 /** Marks a `START` event that also restores the power of its node. */
 const ENDS_CRASH = 1;

@@ -1,19 +1,19 @@
-import { NodeDisk } from '../disk/node-disk.js';
-import type { ReservedSyncs } from '../disk/reserved-syncs.js';
-import type { SimulationEvent, Timer } from '../events/event.js';
-import { Fifo, type Linked } from '../events/fifo.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { Interception } from '../network/message-types.js';
-import type { Handler, Process } from '../node.js';
-import type { NodePlan } from '../node-plan.js';
-import { type RandomStream, randomStream } from '../random/random.js';
-import { NodeClock } from '../time/clock.js';
-import { Stopwatch } from '../time/stopwatch.js';
-import type { DeployedVersion } from './deployed-version.js';
-import type { EventLoop } from './event-loop.js';
-import type { OperatingSystem, ProcessEnd } from './operating-system.js';
-import type { ProcessHost } from './process-host.js';
-import type { Workload } from './workload.js';
+import { NodeDisk } from '../disk/node-disk.ts';
+import type { ReservedSyncs } from '../disk/reserved-syncs.ts';
+import type { SimulationEvent, Timer } from '../events/event.ts';
+import { Fifo, type Linked } from '../events/fifo.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { Interception } from '../network/message-types.ts';
+import type { Handler, Process } from '../node.ts';
+import type { NodePlan } from '../node-plan.ts';
+import { type RandomStream, randomStream } from '../random/random.ts';
+import { NodeClock } from '../time/clock.ts';
+import { Stopwatch } from '../time/stopwatch.ts';
+import type { DeployedVersion } from './deployed-version.ts';
+import type { EventLoop } from './event-loop.ts';
+import type { OperatingSystem, ProcessEnd } from './operating-system.ts';
+import type { ProcessHost } from './process-host.ts';
+import type { Workload } from './workload.ts';
 
 /** A message that is held until the sender's earlier writes are durable. */
 export class HeldMessage implements Linked<HeldMessage> {

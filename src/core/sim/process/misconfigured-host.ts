@@ -1,8 +1,8 @@
-import type { Core } from '../core.js';
-import type { Message, NodeId } from '../message.js';
-import type { HostServices } from './host-services.js';
-import { LocalHost } from './local-host.js';
-import type { Machine } from './machine.js';
+import type { Core } from '../core.ts';
+import type { Message, NodeId } from '../message.ts';
+import type { HostServices } from './host-services.ts';
+import { LocalHost } from './local-host.ts';
+import type { Machine } from './machine.ts';
 
 /** Creates the host for a node's next process. */
 export function createHost(machine: Machine, simulation: HostServices, core: Core): LocalHost {

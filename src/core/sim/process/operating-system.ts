@@ -1,4 +1,4 @@
-import type { Message, NodeId } from '../message.js';
+import type { Message, NodeId } from '../message.ts';
 
 /** How a process ended. Only a crash also ends the node's operating system. */
 export type ProcessEnd = 'crash' | 'killed' | 'stopped' | 'exited';

@@ -1,5 +1,5 @@
-import type { Host } from '../node.js';
-import type { Program } from './programs.js';
+import type { Host } from '../node.ts';
+import type { Program } from './programs.ts';
 
 /** The engine's side of a running process's host. The process itself sees only the `Host`. */
 export interface ProcessHost extends Host {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../message.js';
-import type { Tape } from './tape.js';
+import type { NodeId } from '../message.ts';
+import type { Tape } from './tape.ts';
 
 /** A shell script, or a program and its arguments. */
 export type OperatorCommand = string | readonly string[];

@@ -1,4 +1,4 @@
-import type { StandardObservation } from '../listening/observation.js';
+import type { StandardObservation } from '../listening/observation.ts';
 
 export type OperationObservation = Extract<StandardObservation, { kind: 'invoke' | 'ok' | 'fail' | 'info' }>;
 

@@ -1,9 +1,9 @@
-import type { Core } from '../core.js';
-import { nodeEvent, START } from '../events/event.js';
-import type { Listener } from '../listening/listener.js';
-import type { Microseconds, NodeId } from '../message.js';
-import type { ServicePlan } from '../node-plan.js';
-import type { Machine } from './machine.js';
+import type { Core } from '../core.ts';
+import { nodeEvent, START } from '../events/event.ts';
+import type { Listener } from '../listening/listener.ts';
+import type { Microseconds, NodeId } from '../message.ts';
+import type { ServicePlan } from '../node-plan.ts';
+import type { Machine } from './machine.ts';
 
 /** The mark with which a node reports that it is ready. */
 export const READY = 'ready';

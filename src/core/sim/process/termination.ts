@@ -1,15 +1,15 @@
-import type { Core } from '../core.js';
-import { EXIT, nodeEvent, RESET, SHUTDOWN, SimulationEvent } from '../events/event.js';
-import type { Message, Microseconds, NodeId } from '../message.js';
-import type { Connections } from '../network/connections.js';
-import { PASS } from '../network/message-types.js';
-import type { Network } from '../network/network.js';
-import type { Transport } from '../network/transport.js';
-import type { Handler, ResetNotice } from '../node.js';
-import type { Executor } from './executor.js';
-import type { Lifecycle } from './lifecycle.js';
-import type { Machine, Shutdown } from './machine.js';
-import type { OrphanedSockets } from './operating-system.js';
+import type { Core } from '../core.ts';
+import { EXIT, nodeEvent, RESET, SHUTDOWN, SimulationEvent } from '../events/event.ts';
+import type { Message, Microseconds, NodeId } from '../message.ts';
+import type { Connections } from '../network/connections.ts';
+import { PASS } from '../network/message-types.ts';
+import type { Network } from '../network/network.ts';
+import type { Transport } from '../network/transport.ts';
+import type { Handler, ResetNotice } from '../node.ts';
+import type { Executor } from './executor.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import type { Machine, Shutdown } from './machine.ts';
+import type { OrphanedSockets } from './operating-system.ts';
 
 /** How long a process may take to stop gracefully. */
 export const DEFAULT_GRACE_US: Microseconds = 30_000_000;

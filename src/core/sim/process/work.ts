@@ -1,10 +1,10 @@
-import type { Core } from '../core.js';
-import { SimulationEvent, WORK } from '../events/event.js';
-import { hashName } from '../hash.js';
-import type { Microseconds } from '../message.js';
-import type { Executor } from './executor.js';
-import type { Machine } from './machine.js';
-import { Job, Workload } from './workload.js';
+import type { Core } from '../core.ts';
+import { SimulationEvent, WORK } from '../events/event.ts';
+import { hashName } from '../hash.ts';
+import type { Microseconds } from '../message.ts';
+import type { Executor } from './executor.ts';
+import type { Machine } from './machine.ts';
+import { Job, Workload } from './workload.ts';
 
 /** Runs each node's jobs on its workers and queues additional jobs in arrival order. */
 export class WorkService {

@@ -1,5 +1,5 @@
-import { Fifo, type Linked } from '../events/fifo.js';
-import type { Message, Microseconds } from '../message.js';
+import { Fifo, type Linked } from '../events/fifo.ts';
+import type { Message, Microseconds } from '../message.ts';
 
 /**
  * A task that takes simulated time. The job is stored in an event's `message` field, as if it were a message from the

@@ -1,5 +1,5 @@
-import type { Distribution } from './distribution.js';
-import { exponential as exponentialFunction, naturalLog, normalQuantile } from './exact-math.js';
+import type { Distribution } from './distribution.ts';
+import { exponential as exponentialFunction, naturalLog, normalQuantile } from './exact-math.ts';
 
 /** A distribution that always returns the same value. */
 export function constant(value: number): Distribution {

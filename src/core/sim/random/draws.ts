@@ -1,5 +1,5 @@
-import { exponential, naturalLog } from './exact-math.js';
-import { drawIndex, type RandomStream } from './random.js';
+import { exponential, naturalLog } from './exact-math.ts';
+import { drawIndex, type RandomStream } from './random.ts';
 
 /** Helpers that draw different kinds of random values from one stream, for generating scenarios. */
 export class Draws {

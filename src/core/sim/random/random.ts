@@ -1,5 +1,5 @@
 import alea from 'seedrandom/lib/alea.js';
-import { hashText } from '../hash.js';
+import { hashText } from '../hash.ts';
 
 /** A seeded stream of uniform 32-bit random numbers in [0, 1). */
 export type RandomStream = () => number;

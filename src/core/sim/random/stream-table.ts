@@ -1,4 +1,4 @@
-import type { RollingHash } from '../hash.js';
+import type { RollingHash } from '../hash.ts';
 
 /** The number of values in one stream's state: three fractions and a carry. */
 export const WIDTH = 4;

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../message.js';
+import type { Microseconds } from '../message.ts';
 
 /**
  * A node's clock. Monotonic local time runs at its own rate and never jumps. The wall clock is local time plus an

@@ -1,4 +1,4 @@
-import type { Microseconds } from '../message.js';
+import type { Microseconds } from '../message.ts';
 
 /** Measures virtual time, except while it is paused. */
 export class Stopwatch {

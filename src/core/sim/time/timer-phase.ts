@@ -1,10 +1,10 @@
 // The nodes of a real cluster do not start together, so their periodic timers are not in step with each other or with a
 // fault. A seed therefore draws a phase for each server.
 
-import type { Microseconds } from '../message.js';
-import type { Distribution } from '../random/distribution.js';
-import { randomStream } from '../random/random.js';
-import type { NodeClock } from './clock.js';
+import type { Microseconds } from '../message.ts';
+import type { Distribution } from '../random/distribution.ts';
+import { randomStream } from '../random/random.ts';
+import type { NodeClock } from './clock.ts';
 
 /** How the periodic timers of a server get their phase. */
 export interface TimerPhase {

@@ -1,11 +1,11 @@
-import { named } from '../../base/collections/named.js';
-import type { Core } from '../core.js';
-import { SimulationEvent, TIMEOUT, Timer } from '../events/event.js';
-import type { Microseconds } from '../message.js';
-import { type Executor, handlerOf } from '../process/executor.js';
-import type { Machine } from '../process/machine.js';
-import type { DrawnPhase } from './timer-phase.js';
-import { timerKey } from './timers.js';
+import { named } from '../../base/collections/named.ts';
+import type { Core } from '../core.ts';
+import { SimulationEvent, TIMEOUT, Timer } from '../events/event.ts';
+import type { Microseconds } from '../message.ts';
+import { type Executor, handlerOf } from '../process/executor.ts';
+import type { Machine } from '../process/machine.ts';
+import type { DrawnPhase } from './timer-phase.ts';
+import { timerKey } from './timers.ts';
 
 /** Sets and fires timers according to each node's local clock. */
 export class TimerService {

@@ -1,4 +1,4 @@
-import type { Timer } from '../events/event.js';
+import type { Timer } from '../events/event.ts';
 
 /** A timer that is set. */
 export type PendingTimer = Readonly<Pick<Timer, 'name' | 'about' | 'deadline'>>;

@@ -1,13 +1,13 @@
-import type { Reply, Request } from '../../models/client.js';
-import type { Operation } from '../../models/model.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message.js';
-import { Node } from '../../sim/node.js';
-import type { Status } from '../../sim/world.js';
-import { type ClientOptions, resultOf } from '../client.js';
-import { AbandonedOperations, reportSecondResponse, TimeoutWatch } from '../late-replies.js';
-import type { ClientsPlan } from '../workload.js';
-import type { Caller, OperationGenerator } from './generator.js';
-import { generators } from './generators.js';
+import type { Reply, Request } from '../../models/client.ts';
+import type { Operation } from '../../models/model.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message.ts';
+import { Node } from '../../sim/node.ts';
+import type { Status } from '../../sim/world.ts';
+import { type ClientOptions, resultOf } from '../client.ts';
+import { AbandonedOperations, reportSecondResponse, TimeoutWatch } from '../late-replies.ts';
+import type { ClientsPlan } from '../workload.ts';
+import type { Caller, OperationGenerator } from './generator.ts';
+import { generators } from './generators.ts';
 
 /** The state that all clients of a run share. */
 export interface Schedule {

@@ -1,6 +1,6 @@
-import type { Operation } from '../../models/model.js';
-import type { Microseconds } from '../../sim/message.js';
-import type { RandomStream } from '../../sim/random/random.js';
+import type { Operation } from '../../models/model.ts';
+import type { Microseconds } from '../../sim/message.ts';
+import type { RandomStream } from '../../sim/random/random.ts';
 
 /** The settings of clients that behave like Maelstrom's. */
 export interface MaelstromPlan {

@@ -1,8 +1,8 @@
-import type { Operation } from '../../models/model.js';
-import { drawIndex } from '../../sim/random/random.js';
-import type { Caller, Cluster, MaelstromPlan, OperationGenerator } from './generator.js';
-import { KafkaGenerator } from './kafka.js';
-import { KeyPool } from './key-pool.js';
+import type { Operation } from '../../models/model.ts';
+import { drawIndex } from '../../sim/random/random.ts';
+import type { Caller, Cluster, MaelstromPlan, OperationGenerator } from './generator.ts';
+import { KafkaGenerator } from './kafka.ts';
+import { KeyPool } from './key-pool.ts';
 
 type Create = (plan: MaelstromPlan, cluster: Cluster) => OperationGenerator;
 

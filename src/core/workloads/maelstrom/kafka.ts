@@ -1,8 +1,8 @@
-import { isRecord } from '../../models/json.js';
-import type { Operation } from '../../models/model.js';
-import { endOf } from '../kafka.js';
-import type { Caller, FinalRead, MaelstromPlan, OperationGenerator } from './generator.js';
-import { KeyPool } from './key-pool.js';
+import { isRecord } from '../../models/json.ts';
+import type { Operation } from '../../models/model.ts';
+import { endOf } from '../kafka.ts';
+import type { Caller, FinalRead, MaelstromPlan, OperationGenerator } from './generator.ts';
+import { KeyPool } from './key-pool.ts';
 
 // These rates are those of jepsen.tests.kafka in Jepsen 0.3.7.
 const ASSIGN_CHANCE = 1 / 64;

@@ -1,5 +1,5 @@
-import { drawIndex, type RandomStream } from '../../sim/random/random.js';
-import type { MaelstromPlan } from './generator.js';
+import { drawIndex, type RandomStream } from '../../sim/random/random.ts';
+import type { MaelstromPlan } from './generator.ts';
 
 /** A read or a write of one key. `value` is null for a read. */
 export interface Access {

@@ -1,6 +1,6 @@
-import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { Listener } from '../../sim/listening/listener.ts';
+import type { NodeId } from '../../sim/message.ts';
+import type { World } from '../../sim/world.ts';
 
 type Group = string | undefined;
 

@@ -1,13 +1,13 @@
 import { dirname, resolve } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { hasUserClasses } from '../../../core/protocol/built-in.js';
-import { customProtocolPath } from '../../../core/scenario/load.js';
-import { checkInstallation } from '../../../io/build-tools.js';
-import { entryModule } from '../../../io/package-root.js';
-import type { Isolation } from '../../workers/jobs/job.js';
-import type { Subject } from '../../workers/jobs/subject.js';
-import { compileSubmission, isolated } from './isolation.js';
-import { watchModuleState } from './module-state.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { hasUserClasses } from '../../../core/protocol/built-in.ts';
+import { customProtocolPath } from '../../../core/scenario/load.ts';
+import { checkInstallation } from '../../../io/build-tools.ts';
+import { entryModule } from '../../../io/package-root.ts';
+import type { Isolation } from '../../workers/jobs/job.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
+import { compileSubmission, isolated } from './isolation.ts';
+import { watchModuleState } from './module-state.ts';
 
 const known = new WeakMap<Subject, Promise<Isolation | null>>();
 

@@ -7,14 +7,14 @@ import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { basename, relative, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { NodeClass, ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Host } from '../../../core/sim/node.js';
-import { compile } from '../../../io/compile/compile.js';
-import { importsOf } from '../../../io/imports.js';
-import { importUserFile } from '../custom-protocol.js';
-import { isPure, PERMITTED } from './pure-modules.js';
-import { finish, UnfinishedAwait, withoutAwait } from './top-level-await.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { NodeClass, ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { compile } from '../../../io/compile/compile.ts';
+import { importsOf } from '../../../io/imports.ts';
+import { importUserFile } from '../custom-protocol.ts';
+import { isPure, PERMITTED } from './pure-modules.ts';
+import { finish, UnfinishedAwait, withoutAwait } from './top-level-await.ts';
 
 /**
  * The globals that are passed to the submission as parameters. Other globals are slower, because the `with` statement

@@ -1,7 +1,7 @@
 import type { Runtime, Session } from 'node:inspector';
-import { ObjectStates } from '../../../core/models/object-states.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { protocols } from '../../../protocols/registry.js';
+import { ObjectStates } from '../../../core/models/object-states.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { protocols } from '../../../protocols/registry.ts';
 
 /** The global through which values pass between this module and the inspector. */
 const SLOT = '__splitbrainInspected';

@@ -2,7 +2,7 @@
  * Runs a bundle that uses top-level `await` to its end, synchronously, because a node is constructed in a single step.
  * esbuild compiles `await` to calls of `Promise`, and the bundle gets a `Promise` whose jobs this module runs.
  */
-import { lowerAwait } from '../../../io/compile/compile.js';
+import { lowerAwait } from '../../../io/compile/compile.ts';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: Callback, reject: Callback) => unknown;

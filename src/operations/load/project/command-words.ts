@@ -1,7 +1,7 @@
-import { type Override, protocolField, rootField } from '../../../core/scenario/load.js';
-import { type ScenarioText, textsOf } from '../../../core/scenario/text/scenario-text.js';
-import { type Tree, textOf } from '../../../core/scenario/text/tree.js';
-import { mayRunPrograms, programWords } from '../../../programs/index.js';
+import { type Override, protocolField, rootField } from '../../../core/scenario/load.ts';
+import { type ScenarioText, textsOf } from '../../../core/scenario/text/scenario-text.ts';
+import { type Tree, textOf } from '../../../core/scenario/text/tree.ts';
+import { mayRunPrograms, programWords } from '../../../programs/index.ts';
 
 /** Separates the path in an argument such as `--config=a.conf` or `python3 a.py; sync`. */
 const SEPARATORS = /[\s=;&|<>'"]+/;

@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { locateScenario } from '../../../io/bundled-paths.js';
-import { findFiles } from '../../../io/files.js';
-import { localModules } from '../../../io/imports.js';
-import type { Changes } from '../../workers/jobs/subject.js';
-import { namedCodeOf } from '../code-files.js';
-import { readSources } from '../load.js';
-import { baseFilesOf, configPathsOf } from '../referenced-files.js';
-import { commandWords } from './command-words.js';
-import { importedFiles } from './imported-files.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { locateScenario } from '../../../io/bundled-paths.ts';
+import { findFiles } from '../../../io/files.ts';
+import { localModules } from '../../../io/imports.ts';
+import type { Changes } from '../../workers/jobs/subject.ts';
+import { namedCodeOf } from '../code-files.ts';
+import { readSources } from '../load.ts';
+import { baseFilesOf, configPathsOf } from '../referenced-files.ts';
+import { commandWords } from './command-words.ts';
+import { importedFiles } from './imported-files.ts';
 
 /** A scenario file and everything that its runs depend on. */
 export interface Dependencies {

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { BuildFailure, Metafile, Plugin } from 'esbuild';
-import { compile, SCRIPT } from '../../../io/compile/compile.js';
-import { isInstalled } from '../../../io/files.js';
+import { compile, SCRIPT } from '../../../io/compile/compile.ts';
+import { isInstalled } from '../../../io/files.ts';
 
 /** Captures `load` in `const load = createRequire(…)`. */
 const LOADER_DECLARATION = /\b(\w+)\s*(?::\s*[\w.]+\s*)?=\s*(?:\w+\.)?createRequire\(/g;

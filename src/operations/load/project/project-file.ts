@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { invocation } from '../../../core/base/text/commands.js';
-import { TOLERANCE } from '../../../core/options/tolerance.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { readLeaf } from '../../../core/scenario/fields/leaf.js';
-import { formatProblem } from '../../../core/scenario/text/frame.js';
-import { Problems } from '../../../core/scenario/text/problem.js';
-import { asMap, checkKeys, unknownName } from '../../../core/scenario/text/section.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { TOLERANCE } from '../../../core/options/tolerance.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { readLeaf } from '../../../core/scenario/fields/leaf.ts';
+import { formatProblem } from '../../../core/scenario/text/frame.ts';
+import { Problems } from '../../../core/scenario/text/problem.ts';
+import { asMap, checkKeys, unknownName } from '../../../core/scenario/text/section.ts';
 import {
   described,
   isNothing,
@@ -15,15 +15,15 @@ import {
   sourceOf,
   type Tree,
   valueAt,
-} from '../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../core/scenario/text/yaml.js';
-import { bundledFile } from '../../../io/bundled-paths.js';
-import { forwardSlashes } from '../../../io/files.js';
-import { readText } from '../../../io/text-file.js';
-import { reporters } from '../../../report/reporters/registry.js';
-import { atLeastOne, parseRanges } from '../../workers/jobs/seeds/seeds.js';
-import { parseDuration } from '../duration.js';
-import { InvalidScenarioError } from '../select.js';
+} from '../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../core/scenario/text/yaml.ts';
+import { bundledFile } from '../../../io/bundled-paths.ts';
+import { forwardSlashes } from '../../../io/files.ts';
+import { readText } from '../../../io/text-file.ts';
+import { reporters } from '../../../report/reporters/registry.ts';
+import { atLeastOne, parseRanges } from '../../workers/jobs/seeds/seeds.ts';
+import { parseDuration } from '../duration.ts';
+import { InvalidScenarioError } from '../select.ts';
 
 /**
  * The settings in `splitbrain.yaml`, in the same form as the corresponding flags. Paths are relative to the working

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { reloadProtocols } from '../../../io/load-settings.js';
-import type { Changes } from '../../workers/jobs/subject.js';
-import { Stop } from '../../workers/pool/stop.js';
-import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies.js';
+import { reloadProtocols } from '../../../io/load-settings.ts';
+import type { Changes } from '../../workers/jobs/subject.ts';
+import { Stop } from '../../workers/pool/stop.ts';
+import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies.ts';
 
 // Files are polled by path. Unlike file system events, polling also works if an editor saves by renaming, if a
 // directory is replaced, and on network and container mounts.

@@ -1,22 +1,22 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { ScenarioResult } from '../../../core/runner/result.js';
-import type { Document } from '../../../core/scenario/text/document.js';
-import { commandVerdict } from '../../../core/verdicts/verdicts.js';
-import { forwardSlashes } from '../../../io/files.js';
-import { makeDirectory, writeNewFile } from '../../../io/sink.js';
-import { readText } from '../../../io/text-file.js';
-import { OutputError } from '../../../io/write-all.js';
-import type { Subject } from '../../workers/jobs/subject.js';
-import { originalPathOf } from '../formats/regression-file.js';
-import { withMigratedRegression } from '../formats/stored-scenario.js';
-import { storedNamesOf } from '../migrations/names.js';
-import { type Original, originalText } from './original.js';
-import { type Rerun, rerun } from './rerun.js';
-import type { RerunPlan } from './rerun-plan.js';
-import { checksAll, hasSameSettings, isSameSystem, signatureOf } from './signature.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { ScenarioResult } from '../../../core/runner/result.ts';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import { commandVerdict } from '../../../core/verdicts/verdicts.ts';
+import { forwardSlashes } from '../../../io/files.ts';
+import { makeDirectory, writeNewFile } from '../../../io/sink.ts';
+import { readText } from '../../../io/text-file.ts';
+import { OutputError } from '../../../io/write-all.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
+import { originalPathOf } from '../formats/regression-file.ts';
+import { withMigratedRegression } from '../formats/stored-scenario.ts';
+import { storedNamesOf } from '../migrations/names.ts';
+import { type Original, originalText } from './original.ts';
+import { type Rerun, rerun } from './rerun.ts';
+import type { RerunPlan } from './rerun-plan.ts';
+import { checksAll, hasSameSettings, isSameSystem, signatureOf } from './signature.ts';
 
 /** A failing scenario that may be added to a corpus. */
 export interface Candidate {

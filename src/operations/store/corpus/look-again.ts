@@ -1,11 +1,11 @@
 // Another release may run a seed differently, so a regression that it saved can pass although its bug remains.
 
-import { version } from '../../../core/base/version.js';
-import type { Diagnostic, ScenarioResult } from '../../../core/runner/result.js';
-import { diagnosticOf } from '../../../core/runner/verdict/facts.js';
-import type { Subject } from '../../workers/jobs/subject.js';
-import { attemptText, rerunLoaded } from './rerun.js';
-import type { RerunPlan } from './rerun-plan.js';
+import { version } from '../../../core/base/version.ts';
+import type { Diagnostic, ScenarioResult } from '../../../core/runner/result.ts';
+import { diagnosticOf } from '../../../core/runner/verdict/facts.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
+import { attemptText, rerunLoaded } from './rerun.ts';
+import type { RerunPlan } from './rerun-plan.ts';
 
 /** The outcome of looking for the failure of a regression that passes. */
 export interface SecondLook {

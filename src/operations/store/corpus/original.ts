@@ -1,15 +1,15 @@
 // A shrunk scenario names exact nodes and times, so a harmless change to the code can make it miss its bug. A corpus
 // therefore also keeps the original scenario, whose random faults and triggers adapt to the new timing.
 
-import type { RunResult } from '../../../core/runner/result.js';
-import { workOf } from '../../../core/runner/work.js';
-import type { Document } from '../../../core/scenario/text/document.js';
-import { movedTo, type SmallestScenario } from '../../shrink.js';
-import type { FailureRate } from '../../workers/jobs/shrink/failure-rate-job.js';
-import type { Subject } from '../../workers/jobs/subject.js';
-import { basicJobs } from '../../workers/pool/jobs.js';
-import { writeRegression } from '../formats/regression-file.js';
-import type { RerunPlan } from './rerun-plan.js';
+import type { RunResult } from '../../../core/runner/result.ts';
+import { workOf } from '../../../core/runner/work.ts';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import { movedTo, type SmallestScenario } from '../../shrink.ts';
+import type { FailureRate } from '../../workers/jobs/shrink/failure-rate-job.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
+import { basicJobs } from '../../workers/pool/jobs.ts';
+import { writeRegression } from '../formats/regression-file.ts';
+import type { RerunPlan } from './rerun-plan.ts';
 
 /** The limits on the number of seeds of an original scenario. */
 const SEEDS = { least: 20, most: 500 } as const;

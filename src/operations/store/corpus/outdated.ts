@@ -1,16 +1,16 @@
 import { basename } from 'node:path';
-import { inBothForms, invocation } from '../../../core/base/text/commands.js';
-import type { UsageError } from '../../../core/options/usage-error.js';
-import { defineProtocol } from '../../../core/protocol/define.js';
-import type { ScenarioResult } from '../../../core/runner/result.js';
-import { Sweep } from '../../../core/runner/sweep/sweep.js';
-import { diagnosticOf, IN_REASON } from '../../../core/runner/verdict/facts.js';
-import { loadScenarios } from '../../../core/scenario/index.js';
-import { Node } from '../../../core/sim/node.js';
-import { registryWith } from '../../../protocols/registry-with.js';
-import { quoted } from '../../../report/reproduce.js';
-import { InvalidScenarioError } from '../../load/select.js';
-import { MissingValueError } from '../secrets/placeholders.js';
+import { inBothForms, invocation } from '../../../core/base/text/commands.ts';
+import type { UsageError } from '../../../core/options/usage-error.ts';
+import { defineProtocol } from '../../../core/protocol/define.ts';
+import type { ScenarioResult } from '../../../core/runner/result.ts';
+import { Sweep } from '../../../core/runner/sweep/sweep.ts';
+import { diagnosticOf, IN_REASON } from '../../../core/runner/verdict/facts.ts';
+import { loadScenarios } from '../../../core/scenario/index.ts';
+import { Node } from '../../../core/sim/node.ts';
+import { registryWith } from '../../../protocols/registry-with.ts';
+import { quoted } from '../../../report/reproduce.ts';
+import { InvalidScenarioError } from '../../load/select.ts';
+import { MissingValueError } from '../secrets/placeholders.ts';
 
 /** Returns the inconclusive result of a saved file that no longer loads, for example because a message was renamed. */
 export function outdatedResult(file: string, error: UsageError): ScenarioResult {

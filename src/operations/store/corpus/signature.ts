@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Document } from '../../../core/scenario/text/document.js';
-import { Problems } from '../../../core/scenario/text/problem.js';
-import { dataOf, sourceOf } from '../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../core/scenario/text/yaml.js';
-import { PROGRAM_FIELDS } from '../../../programs/index.js';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import { Problems } from '../../../core/scenario/text/problem.ts';
+import { dataOf, sourceOf } from '../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../core/scenario/text/yaml.ts';
+import { PROGRAM_FIELDS } from '../../../programs/index.ts';
 
 /** A summary of a failing scenario, without its times, targets and values. */
 export interface Signature {

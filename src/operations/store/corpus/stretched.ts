@@ -1,13 +1,13 @@
 // Saved faults have absolute times. If a change lengthens the protocol's timeouts, the faults end before anything
 // notices them, and every seed passes although the bug remains.
 
-import { asDuration } from '../../../core/base/text/written-durations.js';
-import { isRecord } from '../../../core/models/json.js';
-import type { RunViolation } from '../../../core/runner/run-result.js';
-import { type Document, loadScenarios } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { durationOf } from '../../workers/jobs/shrink/times.js';
-import { GENERATED, type Subject, subjectOf } from '../../workers/jobs/subject.js';
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import { isRecord } from '../../../core/models/json.ts';
+import type { RunViolation } from '../../../core/runner/run-result.ts';
+import { type Document, loadScenarios } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { durationOf } from '../../workers/jobs/shrink/times.ts';
+import { GENERATED, type Subject, subjectOf } from '../../workers/jobs/subject.ts';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
 const TIMES = ['at', 'for', 'every', 'between', 'cooldown'];

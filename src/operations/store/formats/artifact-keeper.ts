@@ -1,10 +1,10 @@
-import type { RunResult, ScenarioResult } from '../../../core/runner/result.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { findingName } from '../../../core/verdicts/verdicts.js';
-import { OutputError } from '../../../io/write-all.js';
-import type { Selection } from '../../load/select.js';
-import type { OnWarning } from '../../options.js';
-import { artifactNames, artifactOf, artifactPath, type OutputOptions, outputDirOf, writeArtifact } from './artifact.js';
+import type { RunResult, ScenarioResult } from '../../../core/runner/result.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { findingName } from '../../../core/verdicts/verdicts.ts';
+import { OutputError } from '../../../io/write-all.ts';
+import type { Selection } from '../../load/select.ts';
+import type { OnWarning } from '../../options.ts';
+import { artifactNames, artifactOf, artifactPath, type OutputOptions, outputDirOf, writeArtifact } from './artifact.ts';
 
 /** The number of failing seeds that are kept per scenario. The first seed of a new finding has a higher limit. */
 const KEPT_MOST = { seeds: 5, withNewFindings: 20 } as const;

@@ -1,7 +1,7 @@
-import { printable } from '../../../core/base/text/display.js';
-import { version } from '../../../core/base/version.js';
-import type { RunResult } from '../../../core/runner/result.js';
-import type { Artifact } from './artifact-document.js';
+import { printable } from '../../../core/base/text/display.ts';
+import { version } from '../../../core/base/version.ts';
+import type { RunResult } from '../../../core/runner/result.ts';
+import type { Artifact } from './artifact-document.ts';
 
 /** Reports whether this build reproduces the artifact's run, and if not, whether the seed still fails. */
 export function compareWithArtifact(artifact: Artifact, result: RunResult): string {

@@ -1,17 +1,17 @@
 import { statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { storing } from '../../../core/models/json.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { forwardSlashes } from '../../../io/files.js';
-import { withoutHome } from '../../../io/home.js';
-import { makeDirectory, writeFileAtomically } from '../../../io/sink.js';
-import { storedRecord } from '../../../programs/node.js';
-import { stored } from '../secrets/stored-sources.js';
-import type { Artifact } from './artifact-document.js';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { storing } from '../../../core/models/json.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { forwardSlashes } from '../../../io/files.ts';
+import { withoutHome } from '../../../io/home.ts';
+import { makeDirectory, writeFileAtomically } from '../../../io/sink.ts';
+import { storedRecord } from '../../../programs/node.ts';
+import { stored } from '../secrets/stored-sources.ts';
+import type { Artifact } from './artifact-document.ts';
 
-export { type Artifact, artifactOf, changesOf } from './artifact-document.js';
+export { type Artifact, artifactOf, changesOf } from './artifact-document.ts';
 
 /** The default directory for failing seeds, relative to the working directory. */
 export const ARTIFACTS = 'splitbrain-failures';

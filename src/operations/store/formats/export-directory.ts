@@ -18,9 +18,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import { reasonOf } from '../../../io/sink.js';
-import type { Entry, WriteEntries } from '../../workers/jobs/programs/exports.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import { reasonOf } from '../../../io/sink.ts';
+import type { Entry, WriteEntries } from '../../workers/jobs/programs/exports.ts';
 
 const DIRECTORY = 'directory';
 const CHUNKS_A_TURN = 64;

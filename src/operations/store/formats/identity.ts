@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Document } from '../../../core/scenario/text/document.js';
-import { buildIdentity, hashOf } from '../../../io/build-identity.js';
-import { isFile } from '../../../io/files.js';
-import { binariesOf } from '../../../programs/index.js';
-import { programHomeOf } from '../../load/program-home.js';
-import type { Subject } from '../../workers/jobs/subject.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import { buildIdentity, hashOf } from '../../../io/build-identity.ts';
+import { isFile } from '../../../io/files.ts';
+import { binariesOf } from '../../../programs/index.ts';
+import { programHomeOf } from '../../load/program-home.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
 export type Identity = {
@@ -50,7 +50,7 @@ export async function identityOf(subject: Subject): Promise<Identity> {
   if (!isUserCode) return { scenario, protocol: null };
   const home = programHomeOf(source, subject.changes);
   const named = wordsIn(document.protocol).map((word) => resolve(home, word));
-  const { localModules } = await import('../../../io/imports.js');
+  const { localModules } = await import('../../../io/imports.ts');
   const files = await Promise.all(named.map((file) => (/\.[cm]?[jt]sx?$/.test(file) ? localModules(file) : [file])));
   // Git may convert line endings on checkout.
   const contents = [...new Set(files.flat())]

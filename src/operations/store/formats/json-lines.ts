@@ -1,6 +1,6 @@
-import { jsonText } from '../../../core/base/text/display.js';
-import { asStored } from '../../../core/models/json.js';
-import { presentable } from '../../../core/sim/plain-data.js';
+import { jsonText } from '../../../core/base/text/display.ts';
+import { asStored } from '../../../core/models/json.ts';
+import { presentable } from '../../../core/sim/plain-data.ts';
 
 /** Serialises rows as JSON Lines, the format of histories and traces. */
 export function jsonLines(rows: readonly unknown[]): string {

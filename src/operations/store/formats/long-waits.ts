@@ -1,11 +1,11 @@
 // Early releases checked `after: anytime` in separate windows, and stored no fact about a wait that spanned two of them.
 
-import { duration } from '../../../core/base/text/quantities.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { CLIENT_OUTAGE } from '../../../core/metrics/availability/outage-metrics.js';
-import type { RunResult } from '../../../core/runner/result.js';
-import { factsOf, withFacts } from '../../../core/runner/verdict/seed-facts.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
+import { duration } from '../../../core/base/text/quantities.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { CLIENT_OUTAGE } from '../../../core/metrics/availability/outage-metrics.ts';
+import type { RunResult } from '../../../core/runner/result.ts';
+import { factsOf, withFacts } from '../../../core/runner/verdict/seed-facts.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
 
 /** Adds that fact to a stored run in which a client waited longer than `progress` allows at any time. */
 export function withLongWait(run: RunResult, { expect }: Scenario): RunResult {

@@ -1,8 +1,8 @@
-import { revisedBetween } from '../../../core/metrics/metric.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Shard } from '../../workers/jobs/seeds/seeds.js';
-import type { ShardReport } from './read-report.js';
-import type { StoredScenario } from './report-schema.js';
+import { revisedBetween } from '../../../core/metrics/metric.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Shard } from '../../workers/jobs/seeds/seeds.ts';
+import type { ShardReport } from './read-report.ts';
+import type { StoredScenario } from './report-schema.ts';
 
 /** The report of one shard of a sweep or a hunt. */
 export interface AnyShard {

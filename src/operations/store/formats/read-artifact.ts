@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import * as v from 'valibot';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { forwardSlashes } from '../../../io/files.js';
-import { migrateArtifact } from '../migrations/artifacts.js';
-import { ARTIFACTS, type Artifact } from './artifact.js';
-import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
-import { protocolsFor } from './stored-scenario.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { forwardSlashes } from '../../../io/files.ts';
+import { migrateArtifact } from '../migrations/artifacts.ts';
+import { ARTIFACTS, type Artifact } from './artifact.ts';
+import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.ts';
+import { protocolsFor } from './stored-scenario.ts';
 
 const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { withHome } from '../../../io/home.js';
-import { readText } from '../../../io/text-file.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { withHome } from '../../../io/home.ts';
+import { readText } from '../../../io/text-file.ts';
 
 export const count = v.pipe(v.number(), v.safeInteger('a whole number'), v.minValue(0));
 

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { invocation } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { reportedRun } from '../../../report/baseline/reported-run.js';
-import type { ReportedRun, ReportedScenario, SampleSummary } from '../../../report/results/reported-scenario.js';
-import type { NamesInUse } from '../migrations/names.js';
-import { migrateReport } from '../migrations/reports.js';
-import type { Stored } from '../migrations/stored.js';
-import { parseDocument, readJson } from './read-document.js';
-import { baselineFile, comparedReport, huntShardReport, shardReport } from './report-schema.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { reportedRun } from '../../../report/baseline/reported-run.ts';
+import type { ReportedRun, ReportedScenario, SampleSummary } from '../../../report/results/reported-scenario.ts';
+import type { NamesInUse } from '../migrations/names.ts';
+import { migrateReport } from '../migrations/reports.ts';
+import type { Stored } from '../migrations/stored.ts';
+import { parseDocument, readJson } from './read-document.ts';
+import { baselineFile, comparedReport, huntShardReport, shardReport } from './report-schema.ts';
 
 const HINTS = {
   shard: 'merge reads the files written by `splitbrain run --shard i/n --reporter json=FILE`.',

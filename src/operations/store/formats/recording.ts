@@ -1,21 +1,21 @@
 import { gzipSync } from 'node:zlib';
-import { forStoring, invocation } from '../../../core/base/text/commands.js';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { TraceRow } from '../../../core/runner/result.js';
-import type { SeedRun } from '../../../core/runner/run.js';
-import { resultOfSeed } from '../../../core/runner/sweep/sweep.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { withoutHome } from '../../../io/home.js';
-import { shownPeriodsOf } from '../../../report/measured-periods.js';
-import type { Order, ScheduleFile } from '../../../report/page/opening.js';
-import { outcomeOfSchedule, outcomeOfSeed } from '../../../report/page/outcome.js';
-import { MOST_RECORDED_ROWS, type RecordedRun } from '../../../report/page/recorded-run.js';
-import { replayFileCommand, reproduceCommand } from '../../../report/reproduce.js';
-import { SHORTEN_RUN, tooLongForPage } from '../../workers/jobs/record.js';
-import { jsonLines } from './json-lines.js';
-import { readTrace, settingOfTrace } from './trace-file.js';
+import { forStoring, invocation } from '../../../core/base/text/commands.ts';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { TraceRow } from '../../../core/runner/result.ts';
+import type { SeedRun } from '../../../core/runner/run.ts';
+import { resultOfSeed } from '../../../core/runner/sweep/sweep.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { withoutHome } from '../../../io/home.ts';
+import { shownPeriodsOf } from '../../../report/measured-periods.ts';
+import type { Order, ScheduleFile } from '../../../report/page/opening.ts';
+import { outcomeOfSchedule, outcomeOfSeed } from '../../../report/page/outcome.ts';
+import { MOST_RECORDED_ROWS, type RecordedRun } from '../../../report/page/recorded-run.ts';
+import { replayFileCommand, reproduceCommand } from '../../../report/reproduce.ts';
+import { SHORTEN_RUN, tooLongForPage } from '../../workers/jobs/record.ts';
+import { jsonLines } from './json-lines.ts';
+import { readTrace, settingOfTrace } from './trace-file.ts';
 
 /** The maximum size of the JSON that a page unpacks, in bytes. A browser's strings are limited to about 512 MB. */
 const MOST_BYTES = 400 * 2 ** 20;

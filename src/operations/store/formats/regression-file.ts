@@ -1,7 +1,7 @@
-import { version } from '../../../core/base/version.js';
-import { type Document, writeDocument } from '../../../core/scenario/text/document.js';
-import type { Subject } from '../../workers/jobs/subject.js';
-import { storedRegression } from '../secrets/stored-sources.js';
+import { version } from '../../../core/base/version.ts';
+import { type Document, writeDocument } from '../../../core/scenario/text/document.ts';
+import type { Subject } from '../../workers/jobs/subject.ts';
+import { storedRegression } from '../secrets/stored-sources.ts';
 
 /** Formats a saved failure. It records this release, so that a later one can migrate it. */
 export function writeRegression(

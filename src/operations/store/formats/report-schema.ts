@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { LATENCY, type LatencyRange } from '../../../core/metrics/availability/operation-latency.js';
-import { CAVEAT_KINDS } from '../../../core/metrics/caveats/caveat.js';
-import { NO_FAULT } from '../../../core/metrics/metric.js';
-import { decodeSubset } from '../../../core/metrics/statistics/subset-counts.js';
-import type { Diagnostic, RunResult } from '../../../core/runner/result.js';
-import { SUBJECTS, SYMPTOMS } from '../../../core/verdicts/fact-details.js';
-import type { RemarkKind } from '../../../core/verdicts/kinds.js';
-import { type FactKind, table } from '../../../core/verdicts/table.js';
-import { CAUSES, CHECK_KINDS } from '../../../core/verdicts/unchecked.js';
-import type { Comparison } from '../../../report/results/comparison.js';
-import { changesSchema, count, sourceSchema } from './read-document.js';
+import { LATENCY, type LatencyRange } from '../../../core/metrics/availability/operation-latency.ts';
+import { CAVEAT_KINDS } from '../../../core/metrics/caveats/caveat.ts';
+import { NO_FAULT } from '../../../core/metrics/metric.ts';
+import { decodeSubset } from '../../../core/metrics/statistics/subset-counts.ts';
+import type { Diagnostic, RunResult } from '../../../core/runner/result.ts';
+import { SUBJECTS, SYMPTOMS } from '../../../core/verdicts/fact-details.ts';
+import type { RemarkKind } from '../../../core/verdicts/kinds.ts';
+import { type FactKind, table } from '../../../core/verdicts/table.ts';
+import { CAUSES, CHECK_KINDS } from '../../../core/verdicts/unchecked.ts';
+import type { Comparison } from '../../../report/results/comparison.ts';
+import { changesSchema, count, sourceSchema } from './read-document.ts';
 
 // The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is
 // optional.

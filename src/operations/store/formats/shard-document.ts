@@ -1,9 +1,9 @@
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { JsonObject } from '../../../report/index.js';
-import type { Filter } from '../../load/filter.js';
-import type { Changes, ScenarioSource } from '../../load/load.js';
-import type { Shard } from '../../workers/jobs/seeds/seeds.js';
-import { stored } from '../secrets/stored-sources.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { JsonObject } from '../../../report/index.ts';
+import type { Filter } from '../../load/filter.ts';
+import type { Changes, ScenarioSource } from '../../load/load.ts';
+import type { Shard } from '../../workers/jobs/seeds/seeds.ts';
+import { stored } from '../secrets/stored-sources.ts';
 
 /** The metadata that tells `merge` which sweep a shard belongs to and which part of the sweep it covers. */
 export interface ShardDocument {

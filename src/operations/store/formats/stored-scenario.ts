@@ -1,15 +1,15 @@
 // The scenarios in stored files are migrated here, so that the loader knows only today's language and defaults.
 import { existsSync } from 'node:fs';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import { customProtocolPath, type Override } from '../../../core/scenario/load.js';
-import { CustomProtocolError } from '../../../io/custom-protocol-error.js';
-import { allProtocols } from '../../load/protocols.js';
-import type { Changes, ScenarioSource } from '../../workers/jobs/subject.js';
-import { migrateRegression, releaseOfRegression } from '../migrations/regressions.js';
-import { withSeparateFiles } from '../migrations/scenarios/embedded-files.js';
-import type { Origin } from '../migrations/scenarios/step.js';
-import { needsMigration, stagesOf } from '../migrations/scenarios/steps.js';
-import { originalPathOf } from './regression-file.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import { customProtocolPath, type Override } from '../../../core/scenario/load.ts';
+import { CustomProtocolError } from '../../../io/custom-protocol-error.ts';
+import { allProtocols } from '../../load/protocols.ts';
+import type { Changes, ScenarioSource } from '../../workers/jobs/subject.ts';
+import { migrateRegression, releaseOfRegression } from '../migrations/regressions.ts';
+import { withSeparateFiles } from '../migrations/scenarios/embedded-files.ts';
+import type { Origin } from '../migrations/scenarios/step.ts';
+import { needsMigration, stagesOf } from '../migrations/scenarios/steps.ts';
+import { originalPathOf } from './regression-file.ts';
 
 /** Loads the protocols that a migration needs. */
 export async function protocolsFor(
@@ -24,7 +24,7 @@ async function protocolOf(source: ScenarioSource, overrides: readonly Override[]
   const path = customProtocolPath(withSeparateFiles(source), overrides);
   if (path === null) return null;
   try {
-    return await (await import('../../load/custom-protocol.js')).loadCustomProtocol(path, source.file);
+    return await (await import('../../load/custom-protocol.ts')).loadCustomProtocol(path, source.file);
   } catch (error) {
     if (error instanceof CustomProtocolError) return null;
     throw error;

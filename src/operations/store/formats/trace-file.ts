@@ -1,12 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { invocation } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { TraceRow } from '../../../core/runner/result.js';
-import { readText } from '../../../io/text-file.js';
-import { byName } from '../../../report/faults-in-words.js';
-import type { TraceSetting } from '../../../report/traces/trace-setting.js';
-import { migrateTrace } from '../migrations/traces.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { TraceRow } from '../../../core/runner/result.ts';
+import { readText } from '../../../io/text-file.ts';
+import { byName } from '../../../report/faults-in-words.ts';
+import type { TraceSetting } from '../../../report/traces/trace-setting.ts';
+import { migrateTrace } from '../migrations/traces.ts';
 
 const howToWrite = (): string => `Write a trace with: ${invocation.program} run SCENARIO --seed N --trace FILE.ndjson`;
 

@@ -1,11 +1,11 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { ndjson } from '../../../report/reporters/ndjson.js';
-import { mermaid } from '../../../report/traces/mermaid.js';
-import { perfetto } from '../../../report/traces/perfetto.js';
-import { shiviz } from '../../../report/traces/shiviz.js';
-import { svg } from '../../../report/traces/svg.js';
-import { rowsWithin, type TraceFormat } from '../../../report/traces/trace-format.js';
-import { jsonLines } from './json-lines.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { ndjson } from '../../../report/reporters/ndjson.ts';
+import { mermaid } from '../../../report/traces/mermaid.ts';
+import { perfetto } from '../../../report/traces/perfetto.ts';
+import { shiviz } from '../../../report/traces/shiviz.ts';
+import { svg } from '../../../report/traces/svg.ts';
+import { rowsWithin, type TraceFormat } from '../../../report/traces/trace-format.ts';
+import { jsonLines } from './json-lines.ts';
 
 /** The formats that `--trace-format` accepts. The first is the default. */
 const traceFormats: readonly TraceFormat[] = [

@@ -1,13 +1,13 @@
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { ScenarioText } from '../../../core/scenario/text/scenario-text.js';
-import { migrate } from './formats.js';
-import { namesOf, withNewName } from './names.js';
-import { withSeparateFiles } from './scenarios/embedded-files.js';
-import { fieldsOf, withDefault } from './scenarios/fields.js';
-import { missedLimits } from './scenarios/missed-limits.js';
-import type { Failure, Origin, StoredScenario } from './scenarios/step.js';
-import { LAST_OF_1, migrateScenario, needsMigration } from './scenarios/steps.js';
-import { isBefore, isStored, type Stored } from './stored.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { ScenarioText } from '../../../core/scenario/text/scenario-text.ts';
+import { migrate } from './formats.ts';
+import { namesOf, withNewName } from './names.ts';
+import { withSeparateFiles } from './scenarios/embedded-files.ts';
+import { fieldsOf, withDefault } from './scenarios/fields.ts';
+import { missedLimits } from './scenarios/missed-limits.ts';
+import type { Failure, Origin, StoredScenario } from './scenarios/step.ts';
+import { LAST_OF_1, migrateScenario, needsMigration } from './scenarios/steps.ts';
+import { isBefore, isStored, type Stored } from './stored.ts';
 
 const FIRST_OF_FORMAT_2 = '2.0.0';
 

@@ -1,5 +1,5 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Stored } from './stored.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Stored } from './stored.ts';
 
 /** Upgrades a document from one version of its format to the next. */
 export type Step = (document: Stored) => Stored;

@@ -1,5 +1,5 @@
-import { metricsOf } from '../../../core/metrics/registry.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
+import { metricsOf } from '../../../core/metrics/registry.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
 
 /** The properties and the metric that 2.0.0 renamed. */
 const NEW_NAMES: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
-import type { ScenarioText } from '../../../core/scenario/text/scenario-text.js';
-import { fieldsOf, withDefault } from './scenarios/fields.js';
-import type { Failure, Origin } from './scenarios/step.js';
-import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
+import type { ScenarioText } from '../../../core/scenario/text/scenario-text.ts';
+import { fieldsOf, withDefault } from './scenarios/fields.ts';
+import type { Failure, Origin } from './scenarios/step.ts';
+import { LAST_OF_1, migrateScenario } from './scenarios/steps.ts';
 
 /** What `savedBy` says of a file that does not record its release. */
 const UNRECORDED = '1.x';

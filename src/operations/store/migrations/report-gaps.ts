@@ -1,6 +1,6 @@
 // Supplies the fields that early releases did not write. `merge` of 2.0.0 copied those gaps into reports of format
 // version 2, so the version does not tell whether a report has them.
-import { isStored, type Stored, withEach } from './stored.js';
+import { isStored, type Stored, withEach } from './stored.ts';
 
 export function withoutGaps(report: Stored): Stored {
   const { shard, hunt } = report;

@@ -1,10 +1,10 @@
 // Upgrades reports, shards and baselines of earlier releases. A malformed field is left to the validation that follows.
-import type { FactSubject } from '../../../core/verdicts/fact-details.js';
-import type { FactKind } from '../../../core/verdicts/table.js';
-import { migrate } from './formats.js';
-import { type NamesInUse, withNewName } from './names.js';
-import { withoutGaps } from './report-gaps.js';
-import { isStored, type Stored, withEach } from './stored.js';
+import type { FactSubject } from '../../../core/verdicts/fact-details.ts';
+import type { FactKind } from '../../../core/verdicts/table.ts';
+import { migrate } from './formats.ts';
+import { type NamesInUse, withNewName } from './names.ts';
+import { withoutGaps } from './report-gaps.ts';
+import { isStored, type Stored, withEach } from './stored.ts';
 
 /** @throws UsageError if the report has no version, or a newer one than this release supports */
 export function migrateReport(report: Stored, file: string, inUse: NamesInUse): Stored {

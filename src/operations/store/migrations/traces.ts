@@ -1,4 +1,4 @@
-import { isStored, type Stored } from './stored.js';
+import { isStored, type Stored } from './stored.ts';
 
 /** Up to 0.5.0, a trace had no decoded messages, but a segment that started an HTTP message had a summary of it. */
 export function migrateTrace<Row extends Stored>(rows: readonly Row[]): readonly Row[] {

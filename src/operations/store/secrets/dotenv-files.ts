@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import type { Secret } from '../../../core/base/text/secrets.js';
-import { isFile } from '../../../io/files.js';
+import type { Secret } from '../../../core/base/text/secrets.ts';
+import { isFile } from '../../../io/files.ts';
 
 const DOTENV = /^\.env(\.(?!example$|sample$|template$).+)?$/;
 /** Node ends an unquoted value at any `#`, whereas a shell and Docker keep one that follows no space. */

@@ -6,17 +6,17 @@ import {
   isDistinctive,
   isPartOfName,
   type Secret,
-} from '../../../core/base/text/secrets.js';
-import type { Override } from '../../../core/scenario/load.js';
-import { textsOf } from '../../../core/scenario/text/scenario-text.js';
-import { textOf } from '../../../core/scenario/text/tree.js';
-import { programDirectoryOf } from '../../../programs/index.js';
-import type { ScenarioSource } from '../../workers/jobs/subject.js';
-import { dotenvVariables } from './dotenv-files.js';
-import { canBeSecret, isSensitiveName } from './kinds.js';
-import { ownTextsAmong } from './own-text.js';
-import { isPossibleKey, withParts } from './parts.js';
-import { type Layer, stringsIn, valuesIn, variableAt } from './written-values.js';
+} from '../../../core/base/text/secrets.ts';
+import type { Override } from '../../../core/scenario/load.ts';
+import { textsOf } from '../../../core/scenario/text/scenario-text.ts';
+import { textOf } from '../../../core/scenario/text/tree.ts';
+import { programDirectoryOf } from '../../../programs/index.ts';
+import type { ScenarioSource } from '../../workers/jobs/subject.ts';
+import { dotenvVariables } from './dotenv-files.ts';
+import { canBeSecret, isSensitiveName } from './kinds.ts';
+import { ownTextsAmong } from './own-text.ts';
+import { isPossibleKey, withParts } from './parts.ts';
+import { type Layer, stringsIn, valuesIn, variableAt } from './written-values.ts';
 
 /** The fields that say what a scenario is, and which reports use to identify it. */
 const NAMING_FIELD = /^(scenario|extends|directory|tags\.\d+)$|(^|\.)protocol(\.(use|system|preset|main(\.[^.]+)?))?$/;

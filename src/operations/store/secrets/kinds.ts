@@ -1,6 +1,6 @@
 // Decides from a variable's name and value whether it is a credential, may be one, or is plainly none.
-import { isDistinctive, type Secret } from '../../../core/base/text/secrets.js';
-import { passwordsIn, withParts } from './parts.js';
+import { isDistinctive, type Secret } from '../../../core/base/text/secrets.ts';
+import { passwordsIn, withParts } from './parts.ts';
 
 /** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey` or `TOKEN_2`, after `wordsOf`. */
 const CREDENTIAL = new RegExp(

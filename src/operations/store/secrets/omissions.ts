@@ -1,10 +1,10 @@
 // The parts of a scenario that no run reads, and that a stored copy therefore omits.
 import { Parser } from 'yaml';
-import { kindOfKey, type Preset, unmodelledAt } from '../../../core/protocol/presets/preset.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { isNothing } from '../../../core/scenario/text/tree.js';
-import { findPreset } from '../../../protocols/presets/index.js';
-import { type Layer, withValues } from './written-values.js';
+import { kindOfKey, type Preset, unmodelledAt } from '../../../core/protocol/presets/preset.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { isNothing } from '../../../core/scenario/text/tree.ts';
+import { findPreset } from '../../../protocols/presets/index.ts';
+import { type Layer, withValues } from './written-values.ts';
 
 const PRESET_KEY = /^(?:variants\..+\.)?protocol\.(config\.)?(.+)$/;
 

@@ -1,8 +1,8 @@
 // Recognises the text that splitbrain itself writes. Masking it would break the file that contains it.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AnchorIndex } from '../../../core/base/text/anchors.js';
-import { packageRoot } from '../../../io/package-root.js';
+import { AnchorIndex } from '../../../core/base/text/anchors.ts';
+import { packageRoot } from '../../../io/package-root.ts';
 
 /** What a key, a status or the name of a metric looks like, such as `failures` in JUnit's XML. */
 const NAME = /^[A-Za-z_. -]*[A-Za-z]\d{0,3}$/;

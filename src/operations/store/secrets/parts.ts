@@ -1,6 +1,6 @@
 // A client takes a URL or a connection string apart, so a credential within it can be printed on its own.
 import { unescape as percentDecoded } from 'node:querystring';
-import type { Secret } from '../../../core/base/text/secrets.js';
+import type { Secret } from '../../../core/base/text/secrets.ts';
 
 const PASSWORD_NAME = String.raw`[\w-]*(?:password|passwd|(?<![a-z])pass|pwd|secret|token|(?:api|account|access|secret|private)[_-]?key)`;
 /** A parameter such as `require_token=false` is a setting. */

@@ -3,17 +3,17 @@
 // In the list, `MODE@3f2` adds a checksum, because a stored run means something else with another value of a setting.
 // A credential has none: it may be rotated, and a checksum would help to guess it.
 import { homedir } from 'node:os';
-import { delimited, placeholderOf, type Secret } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Override } from '../../../core/scenario/load.js';
-import { withTexts } from '../../../core/scenario/text/scenario-text.js';
-import { hashText } from '../../../core/sim/hash.js';
-import type { ScenarioSource } from '../../workers/jobs/subject.js';
-import { layersOf, variablesOfFlags } from './find-secrets.js';
-import { isCredential } from './kinds.js';
-import { withParts } from './parts.js';
-import { howToSupply } from './variable-flags.js';
-import { type Layer, stringOf, variableAt, withValues } from './written-values.js';
+import { delimited, placeholderOf, type Secret } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Override } from '../../../core/scenario/load.ts';
+import { withTexts } from '../../../core/scenario/text/scenario-text.ts';
+import { hashText } from '../../../core/sim/hash.ts';
+import type { ScenarioSource } from '../../workers/jobs/subject.ts';
+import { layersOf, variablesOfFlags } from './find-secrets.ts';
+import { isCredential } from './kinds.ts';
+import { withParts } from './parts.ts';
+import { howToSupply } from './variable-flags.ts';
+import { type Layer, stringOf, variableAt, withValues } from './written-values.ts';
 
 /** Scenario files and the flags that apply to all of them. */
 export interface Scenarios {

@@ -1,17 +1,17 @@
 // Converts between scenarios as they run and as artifacts, shards, pages and regression files store them.
 import { dirname, relative, resolve } from 'node:path';
-import { type Secret, withoutSecrets } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Override } from '../../../core/scenario/load.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { pathFrom, textsOf, withTexts } from '../../../core/scenario/text/scenario-text.js';
-import { forwardSlashes, isFile } from '../../../io/files.js';
-import { privateHome, withoutHome } from '../../../io/home.js';
-import { readText } from '../../../io/text-file.js';
-import { withReferencedFiles } from '../../load/referenced-files.js';
-import type { ScenarioSource, Subject } from '../../workers/jobs/subject.js';
-import { layersOf, secretsOf, variablesOf } from './find-secrets.js';
-import { withoutComments, withoutIgnoredValues } from './omissions.js';
+import { type Secret, withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Override } from '../../../core/scenario/load.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { pathFrom, textsOf, withTexts } from '../../../core/scenario/text/scenario-text.ts';
+import { forwardSlashes, isFile } from '../../../io/files.ts';
+import { privateHome, withoutHome } from '../../../io/home.ts';
+import { readText } from '../../../io/text-file.ts';
+import { withReferencedFiles } from '../../load/referenced-files.ts';
+import type { ScenarioSource, Subject } from '../../workers/jobs/subject.ts';
+import { layersOf, secretsOf, variablesOf } from './find-secrets.ts';
+import { withoutComments, withoutIgnoredValues } from './omissions.ts';
 import {
   HOME,
   mapLayers,
@@ -19,8 +19,8 @@ import {
   valueOfLabel,
   withoutPlaceholders,
   withPlaceholders,
-} from './placeholders.js';
-import { stringsIn } from './written-values.js';
+} from './placeholders.ts';
+import { stringsIn } from './written-values.ts';
 
 /** The field of a regression file that lists its placeholders, and names the scenario file that has their values. */
 const MASKED_FIELD = /^masked:(.*(?:\r?\n[ }].*)*)/m;

@@ -1,10 +1,10 @@
 // The values that `--set` gives to environment variables. A printed command has `NAME=${NAME}` in place of a secret.
 
-import { placeholderOf } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Override } from '../../../core/scenario/load.js';
-import { textOf } from '../../../core/scenario/text/tree.js';
-import { valuesIn, variableAt, withValues } from './written-values.js';
+import { placeholderOf } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Override } from '../../../core/scenario/load.ts';
+import { textOf } from '../../../core/scenario/text/tree.ts';
+import { valuesIn, variableAt, withValues } from './written-values.ts';
 
 const NO_VALUE = /^(null|~)?$/i;
 

@@ -1,7 +1,7 @@
-import type { Override } from '../../../core/scenario/load.js';
-import { Problems } from '../../../core/scenario/text/problem.js';
-import { sourceOf, type Tree, textOf } from '../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../core/scenario/text/yaml.js';
+import type { Override } from '../../../core/scenario/load.ts';
+import { Problems } from '../../../core/scenario/text/problem.ts';
+import { sourceOf, type Tree, textOf } from '../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../core/scenario/text/yaml.ts';
 
 /** A YAML text and the dotted path at which it applies, which is empty for a whole file. */
 export type Layer = Override;

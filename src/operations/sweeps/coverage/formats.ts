@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
-import { forwardSlashes } from '../../../io/files.js';
-import { hang, plural, printable, wrap } from '../../../report/terminal/text.js';
-import { type FileCoverage, lineCounts } from './counts.js';
+import { forwardSlashes } from '../../../io/files.ts';
+import { hang, plural, printable, wrap } from '../../../report/terminal/text.ts';
+import { type FileCoverage, lineCounts } from './counts.ts';
 
 /** Lists the functions and lines of a file that never ran. */
 export function coverageLines(coverage: FileCoverage, columns: number): readonly string[] {

@@ -6,12 +6,12 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodedMappings, encodedMap, presortedDecodedMap, TraceMap } from '@jridgewell/trace-mapping';
 import type { AnyNode } from 'acorn';
 import { convert, type Options } from 'ast-v8-to-istanbul';
-import { probing } from '../../../core/scenario/periods/probe.js';
-import { loadParser } from '../../../io/build-tools.js';
-import { packageRoot } from '../../../io/package-root.js';
-import type { Bundle } from '../../../programs/node.js';
-import { bundleCoverage, PROGRAM_SCRIPT } from '../../../programs/node.js';
-import type { Counted } from './counts.js';
+import { probing } from '../../../core/scenario/periods/probe.ts';
+import { loadParser } from '../../../io/build-tools.ts';
+import { packageRoot } from '../../../io/package-root.ts';
+import type { Bundle } from '../../../programs/node.ts';
+import { bundleCoverage, PROGRAM_SCRIPT } from '../../../programs/node.ts';
+import type { Counted } from './counts.ts';
 
 /** A bundle's source map gives the runtime's own modules no name, and the converter needs one. */
 const RUNTIME_SOURCE = 'node_modules/splitbrain';

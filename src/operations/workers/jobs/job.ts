@@ -1,6 +1,6 @@
-import type { Turn } from '../../../core/runner/turns.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Subject } from './subject.js';
+import type { Turn } from '../../../core/runner/turns.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Subject } from './subject.ts';
 
 /** Why a driver asks a job to stop: its `AbortSignal` fired, or memory is nearly exhausted. */
 export type StopCause = 'aborted' | 'memory';

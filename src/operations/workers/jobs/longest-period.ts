@@ -1,6 +1,6 @@
-import { longestPeriodOf } from '../../../core/scenario/periods/periods.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Job } from './job.js';
+import { longestPeriodOf } from '../../../core/scenario/periods/periods.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Job } from './job.ts';
 
 /** Runs a user's nodes briefly, and returns the longest period of their timers. */
 export const longestPeriodJob: Job<null, never, Microseconds> = function* ({ scenario }) {

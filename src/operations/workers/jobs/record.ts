@@ -1,11 +1,11 @@
-import { instant } from '../../../core/base/text/quantities.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { RunViolation } from '../../../core/runner/result.js';
-import { execute, type SeedRun } from '../../../core/runner/run.js';
-import { SteppedRun } from '../../../core/runner/stepped-run.js';
-import { presentable } from '../../../core/sim/plain-data.js';
-import { MOST_RECORDED_ROWS } from '../../../report/page/recorded-run.js';
-import type { Job } from './job.js';
+import { instant } from '../../../core/base/text/quantities.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { RunViolation } from '../../../core/runner/result.ts';
+import { execute, type SeedRun } from '../../../core/runner/run.ts';
+import { SteppedRun } from '../../../core/runner/stepped-run.ts';
+import { presentable } from '../../../core/sim/plain-data.ts';
+import { MOST_RECORDED_ROWS } from '../../../report/page/recorded-run.ts';
+import type { Job } from './job.ts';
 
 export interface RecordInput {
   readonly seed: number;

@@ -1,11 +1,11 @@
-import type { Override } from '../../../core/scenario/load.js';
-import type { ProbedPeriods } from '../../../core/scenario/periods/run-length.js';
-import { loaderOf } from '../../../core/scenario/plugin-loader.js';
-import type { Registry } from '../../../core/scenario/registry.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { type Document, documentOf } from '../../../core/scenario/text/document.js';
-import type { ScenarioText } from '../../../core/scenario/text/scenario-text.js';
-import { registryWith } from '../../../protocols/registry-with.js';
+import type { Override } from '../../../core/scenario/load.ts';
+import type { ProbedPeriods } from '../../../core/scenario/periods/run-length.ts';
+import { loaderOf } from '../../../core/scenario/plugin-loader.ts';
+import type { Registry } from '../../../core/scenario/registry.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Document, documentOf } from '../../../core/scenario/text/document.ts';
+import type { ScenarioText } from '../../../core/scenario/text/scenario-text.ts';
+import { registryWith } from '../../../protocols/registry-with.ts';
 
 /** The content of a scenario file and of those that it refers to. Runs use it even if the files change later. */
 export interface ScenarioSource extends ScenarioText {

@@ -1,8 +1,8 @@
-import type { Turn } from '../../../core/runner/turns.js';
-import { hasRoom } from '../../../io/engine.js';
-import type { JobEnd, StopCause } from '../jobs/job.js';
-import type { Subject } from '../jobs/subject.js';
-import type { AnyJob, NamedJob, UpdateOf } from './named-job.js';
+import type { Turn } from '../../../core/runner/turns.ts';
+import { hasRoom } from '../../../io/engine.ts';
+import type { JobEnd, StopCause } from '../jobs/job.ts';
+import type { Subject } from '../jobs/subject.ts';
+import type { AnyJob, NamedJob, UpdateOf } from './named-job.ts';
 
 /** The maximum time for which a job delays signals, timers and messages, provided that the job yields frequently. */
 const SLICE_MS = 20;

@@ -1,4 +1,4 @@
-import type { Turn } from '../../../core/runner/turns.js';
+import type { Turn } from '../../../core/runner/turns.ts';
 
 /** What a worker is doing. */
 export type Phase = Turn | 'idle';

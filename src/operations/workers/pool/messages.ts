@@ -1,5 +1,5 @@
-import type { JobEnd } from '../jobs/job.js';
-import type { SubjectOrigin } from '../jobs/subject.js';
+import type { JobEnd } from '../jobs/job.ts';
+import type { SubjectOrigin } from '../jobs/subject.ts';
 
 /** A subject to load. `revision` changes when protocol files must be read again. */
 export interface LoadRequest {

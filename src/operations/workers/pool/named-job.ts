@@ -1,6 +1,6 @@
-import type { Turn } from '../../../core/runner/turns.js';
-import type { Job } from '../jobs/job.js';
-import type { Subject } from '../jobs/subject.js';
+import type { Turn } from '../../../core/runner/turns.ts';
+import type { Job } from '../jobs/job.ts';
+import type { Subject } from '../jobs/subject.ts';
 
 /** A `Job`, or an asynchronous variant of a `Job` that reads files. */
 export type AnyJob = (

@@ -1,13 +1,13 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { userCode } from '../../../io/load-settings.js';
-import type { Counted } from '../../sweeps/coverage/counts.js';
-import type { JobEnd } from '../jobs/job.js';
-import type { Subject, SubjectOrigin } from '../jobs/subject.js';
-import { cpuLimit } from './cpu-limit.js';
-import type { JobOptions } from './drive.js';
-import type { LoadRequest, Request, Response } from './messages.js';
-import type { InputOf, NamedJob, ResultOf, SubjectOf, UpdateOf } from './named-job.js';
-import { type WorkerOptions, WorkerProcess } from './process.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { userCode } from '../../../io/load-settings.ts';
+import type { Counted } from '../../sweeps/coverage/counts.ts';
+import type { JobEnd } from '../jobs/job.ts';
+import type { Subject, SubjectOrigin } from '../jobs/subject.ts';
+import { cpuLimit } from './cpu-limit.ts';
+import type { JobOptions } from './drive.ts';
+import type { LoadRequest, Request, Response } from './messages.ts';
+import type { InputOf, NamedJob, ResultOf, SubjectOf, UpdateOf } from './named-job.ts';
+import { type WorkerOptions, WorkerProcess } from './process.ts';
 
 const GRACE_MS = 1000;
 /** A killed worker loses its coverage, and a worker that is still starting reacts late on a busy machine. */

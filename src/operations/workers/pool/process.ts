@@ -1,11 +1,11 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { heapLimit } from '../../../io/engine.js';
-import { childLauncher } from '../../../io/package-root.js';
-import { parseSample, SAMPLES_FD } from './heartbeat.js';
-import type { Request, Response } from './messages.js';
-import { WorkerWatchdog } from './worker-watchdog.js';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { heapLimit } from '../../../io/engine.ts';
+import { childLauncher } from '../../../io/package-root.ts';
+import { parseSample, SAMPLES_FD } from './heartbeat.ts';
+import type { Request, Response } from './messages.ts';
+import { WorkerWatchdog } from './worker-watchdog.ts';
 
 /** The start of what V8 prints when it aborts a process that is out of memory. */
 const OUT_OF_MEMORY = /<--- Last few GCs --->|FATAL ERROR|# Fatal/;

@@ -1,8 +1,8 @@
-import type { JobEnd } from '../jobs/job.js';
-import type { Subject } from '../jobs/subject.js';
-import { drive, type JobOptions } from './drive.js';
-import type { InputOf, NamedJob, ResultOf, SubjectOf, UpdateOf } from './named-job.js';
-import { type WorkerPool, withPool } from './pool.js';
+import type { JobEnd } from '../jobs/job.ts';
+import type { Subject } from '../jobs/subject.ts';
+import { drive, type JobOptions } from './drive.ts';
+import type { InputOf, NamedJob, ResultOf, SubjectOf, UpdateOf } from './named-job.ts';
+import { type WorkerPool, withPool } from './pool.ts';
 
 /**
  * Runs a job in the calling thread. Use this function only for splitbrain's own code, because nothing protects this

@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { probing } from '../../../core/scenario/periods/probe.js';
-import { userCode } from '../../../io/load-settings.js';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { probing } from '../../../core/scenario/periods/probe.ts';
+import { userCode } from '../../../io/load-settings.ts';
 
 /**
  * Limits what a user's protocol file can do to this process, starting when the first one is loaded. Only the binary and

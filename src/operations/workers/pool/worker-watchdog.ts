@@ -1,4 +1,4 @@
-import type { Phase, WorkerSample } from './heartbeat.js';
+import type { Phase, WorkerSample } from './heartbeat.ts';
 
 /** For each phase, the CPU seconds that a job may use without yielding. Checking a history can be legitimately slow. */
 const LIMITS: Readonly<Record<Phase, { readonly seconds: number; readonly reason: string }>> = {

@@ -1,15 +1,15 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { presentable } from '../../../core/sim/plain-data.js';
-import { allowEngineFlags } from '../../../io/engine.js';
-import { userCode } from '../../../io/load-settings.js';
-import { type Loaded, loadSource } from '../../load/load.js';
-import type { recordCoverage } from '../../sweeps/coverage/recorder.js';
-import type { Subject } from '../jobs/subject.js';
-import { drive } from './drive.js';
-import { type Phase, startHeartbeat } from './heartbeat.js';
-import type { LoadRequest, Request, Response } from './messages.js';
-import type { NamedJob } from './named-job.js';
-import { containUserCode, StrayWork } from './user-code-guard.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { presentable } from '../../../core/sim/plain-data.ts';
+import { allowEngineFlags } from '../../../io/engine.ts';
+import { userCode } from '../../../io/load-settings.ts';
+import { type Loaded, loadSource } from '../../load/load.ts';
+import type { recordCoverage } from '../../sweeps/coverage/recorder.ts';
+import type { Subject } from '../jobs/subject.ts';
+import { drive } from './drive.ts';
+import { type Phase, startHeartbeat } from './heartbeat.ts';
+import type { LoadRequest, Request, Response } from './messages.ts';
+import type { NamedJob } from './named-job.ts';
+import { containUserCode, StrayWork } from './user-code-guard.ts';
 
 let beat: ReturnType<typeof startHeartbeat>;
 let isAborted = false;
@@ -34,7 +34,7 @@ export function serveJobs(jobs: Readonly<Record<string, NamedJob>>): void {
     // Any load error is reported later by the job that needs the scenario.
     else if (request.kind === 'preload') load(request.subject).catch(() => {});
     else if (request.kind === 'start-coverage')
-      coverage = import('../../sweeps/coverage/recorder.js').then((recorder) => recorder.recordCoverage());
+      coverage = import('../../sweeps/coverage/recorder.ts').then((recorder) => recorder.recordCoverage());
     else if (request.kind === 'take-coverage') void takeCoverage().catch(failure).then(send);
     else {
       isAborted = false;

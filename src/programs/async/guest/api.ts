@@ -1,6 +1,6 @@
-import type { Result } from '../../../core/models/client.js';
-import type { Operation } from '../../../core/models/model.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
+import type { Result } from '../../../core/models/client.ts';
+import type { Operation } from '../../../core/models/model.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: programs without type arguments must accept any message and option
 type Any = any;

@@ -1,6 +1,6 @@
-import type { AwaitSite } from '../port.js';
-import { promises, VirtualPromise } from './promise.js';
-import { current, type ProcessState } from './state.js';
+import type { AwaitSite } from '../port.ts';
+import { promises, VirtualPromise } from './promise.ts';
+import { current, type ProcessState } from './state.ts';
 
 /**
  * The body of an async function. The bundler compiles `await x` to a `yield` of `x`, the position of the

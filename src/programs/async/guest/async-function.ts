@@ -1,5 +1,5 @@
-import { ASYNC_MARKER } from '../port.js';
-import { unsupported } from './state.js';
+import { ASYNC_MARKER } from '../port.ts';
+import { unsupported } from './state.ts';
 
 const { toString: sourceOf, bind: nativeBind } = Function.prototype;
 /** Bound async functions, which have no source text. */

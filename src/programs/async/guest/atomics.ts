@@ -1,6 +1,6 @@
 // A program has one thread, so only a timeout or the program itself can end a wait. The engine's waits use real time.
-import { current, type ProcessState, replaceInProcesses, unsupported } from './state.js';
-import { timers } from './timers.js';
+import { current, type ProcessState, replaceInProcesses, unsupported } from './state.ts';
+import { timers } from './timers.ts';
 
 type Cells = Int32Array<SharedArrayBuffer>;
 

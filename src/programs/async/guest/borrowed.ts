@@ -1,6 +1,6 @@
 // Pure, synchronous globals that the host provides. Their errors and arrays belong to the host's realm, where a program's
 // `instanceof` and `assert.deepStrictEqual` would reject them, so they are recreated in this realm.
-import { DOMException } from './events.js';
+import { DOMException } from './events.ts';
 
 function inThisRealm<Value>(work: () => Value): Value {
   try {

@@ -1,6 +1,6 @@
 // The polyfill of `Buffer` throws errors without Node's codes, and rounds an offset that Node refuses.
-import { codedError } from './modules/errors.js';
-import { ofType, outOfRange } from './modules/validate.js';
+import { codedError } from './modules/errors.ts';
+import { ofType, outOfRange } from './modules/validate.ts';
 
 type Method = (this: Uint8Array, ...args: unknown[]) => unknown;
 

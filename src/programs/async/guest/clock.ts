@@ -1,5 +1,5 @@
 /// <reference lib="esnext.temporal" />
-import { countStep, current } from './state.js';
+import { countStep, current } from './state.ts';
 
 const NativeDate = Date;
 const nativeParse = Date.parse;

@@ -1,4 +1,4 @@
-import type { System } from './system.js';
+import type { System } from './system.ts';
 
 /** The `module` of a CommonJS file. */
 export interface Module {

@@ -1,5 +1,5 @@
-import { Buffer, inspectBuffer } from './buffer.js';
-import { current } from './state.js';
+import { Buffer, inspectBuffer } from './buffer.ts';
+import { current } from './state.ts';
 
 const MAX_DEPTH = 3;
 const MAX_ITEMS = 100;

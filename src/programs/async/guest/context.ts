@@ -1,5 +1,5 @@
 // The async context carries the stores of `AsyncLocalStorage` through promise jobs, ticks, timers and sockets.
-import { current } from './state.js';
+import { current } from './state.ts';
 
 export type Context = ReadonlyMap<object, unknown> | undefined;
 

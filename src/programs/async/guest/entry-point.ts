@@ -1,5 +1,5 @@
-import { giveUp } from './state.js';
-import type { System } from './system.js';
+import { giveUp } from './state.ts';
+import type { System } from './system.ts';
 
 /**
  * Returns a module's main function, or null if the module is a script, which starts while it loads. A script may export

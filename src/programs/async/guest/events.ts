@@ -1,6 +1,6 @@
-import { uptimeUs } from './clock.js';
-import { integer, UINT32_MAX } from './modules/validate.js';
-import { timers } from './timers.js';
+import { uptimeUs } from './clock.ts';
+import { integer, UINT32_MAX } from './modules/validate.ts';
+import { timers } from './timers.ts';
 
 // The host's own classes cannot be shared with a program, because they use real timers and promises.
 

@@ -6,9 +6,9 @@ import {
   type ProgramInfo,
   packageOf,
   SHARED_GENERATOR,
-} from '../port.js';
-import { inspect } from './console.js';
-import { current, UnsupportedError } from './state.js';
+} from '../port.ts';
+import { inspect } from './console.ts';
+import { current, UnsupportedError } from './state.ts';
 
 const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);

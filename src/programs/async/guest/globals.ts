@@ -1,24 +1,24 @@
 import * as webStreams from 'web-streams-polyfill';
 import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
-import { fromAsync, identifyAsyncFunctions } from './async-function.js';
-import { simulateAtomics } from './atomics.js';
-import { borrowedGlobals } from './borrowed.js';
-import { Buffer, bytesOf, TextEncoder } from './buffer.js';
-import { fixClockAndLocale, LOCALE, performance, VirtualDate } from './clock.js';
-import { console } from './console.js';
-import * as events from './events.js';
-import { Blob } from './http/body.js';
-import { Headers, Request, Response } from './http/messages.js';
-import { complete, missing, stubOf } from './missing.js';
-import { VirtualPromise } from './promise.js';
-import { current } from './state.js';
-import { timers } from './timers.js';
-import { BroadcastChannel, MessageEvent } from './web/broadcast-channel.js';
-import { structuredClone } from './web/clone.js';
-import { AsyncDisposableStack } from './web/disposable-stack.js';
-import { File, FormData } from './web/form-data.js';
-import { TextDecoderStream, TextEncoderStream } from './web/text-streams.js';
-import { simulateWebAssembly } from './web-assembly.js';
+import { fromAsync, identifyAsyncFunctions } from './async-function.ts';
+import { simulateAtomics } from './atomics.ts';
+import { borrowedGlobals } from './borrowed.ts';
+import { Buffer, bytesOf, TextEncoder } from './buffer.ts';
+import { fixClockAndLocale, LOCALE, performance, VirtualDate } from './clock.ts';
+import { console } from './console.ts';
+import * as events from './events.ts';
+import { Blob } from './http/body.ts';
+import { Headers, Request, Response } from './http/messages.ts';
+import { complete, missing, stubOf } from './missing.ts';
+import { VirtualPromise } from './promise.ts';
+import { current } from './state.ts';
+import { timers } from './timers.ts';
+import { BroadcastChannel, MessageEvent } from './web/broadcast-channel.ts';
+import { structuredClone } from './web/clone.ts';
+import { AsyncDisposableStack } from './web/disposable-stack.ts';
+import { File, FormData } from './web/form-data.ts';
+import { TextDecoderStream, TextEncoderStream } from './web/text-streams.ts';
+import { simulateWebAssembly } from './web-assembly.ts';
 
 /**
  * The standard ECMAScript globals. All other browser globals are hidden, so that feature detection does not find them.

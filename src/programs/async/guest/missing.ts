@@ -1,5 +1,5 @@
-import { REFUSED_OPTIONS } from './modules/options.js';
-import { unsupported } from './state.js';
+import { REFUSED_OPTIONS } from './modules/options.ts';
+import { unsupported } from './state.ts';
 
 /** The members of one of Node's modules or objects, as scripts/record-node-api.js records them. */
 export interface Shape {

@@ -1,12 +1,12 @@
-import { canonicalText } from '../../../core/models/json.js';
-import type { KeyWrite } from '../../../core/sim/disk/key-write.js';
-import { copyToKernel, copyToProgram } from '../../os/data.js';
-import type { Envelope, Port } from '../port.js';
-import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
-import { inspect } from './console.js';
-import { timeoutError } from './events.js';
-import { giveUp } from './state.js';
-import { delayOf, startTimer, stopTimer, timers } from './timers.js';
+import { canonicalText } from '../../../core/models/json.ts';
+import type { KeyWrite } from '../../../core/sim/disk/key-write.ts';
+import { copyToKernel, copyToProgram } from '../../os/data.ts';
+import type { Envelope, Port } from '../port.ts';
+import type { AsyncNode, AsyncResult, CallOptions } from './api.ts';
+import { inspect } from './console.ts';
+import { timeoutError } from './events.ts';
+import { giveUp } from './state.ts';
+import { delayOf, startTimer, stopTimer, timers } from './timers.ts';
 
 const DEFAULT_TIMEOUT_MS = 1000;
 const OUTCOMES = ['ok', 'fail', 'unknown', 'redirect'];

@@ -1,10 +1,10 @@
 // The work that the body of a simulation has started and that has not ended.
-import type { ProgramInfo } from '../port.js';
-import { chainsOfCalls } from './async-call.js';
-import { ownPlaceOf, placesOf } from './failure.js';
-import { isOpenEnded } from './progress.js';
-import type { ProcessState } from './state.js';
-import type { System } from './system.js';
+import type { ProgramInfo } from '../port.ts';
+import { chainsOfCalls } from './async-call.ts';
+import { ownPlaceOf, placesOf } from './failure.ts';
+import { isOpenEnded } from './progress.ts';
+import type { ProcessState } from './state.ts';
+import type { System } from './system.ts';
 
 export interface PendingWork {
   /** The request or promise. It identifies the work for as long as that makes no progress. */

@@ -1,7 +1,7 @@
-import type { Port, ProgramInfo } from '../port.js';
-import { Buffer } from './buffer.js';
-import type { Module, ModuleCache } from './common-js.js';
-import { attributeToGap, unsupported } from './state.js';
+import type { Port, ProgramInfo } from '../port.ts';
+import { Buffer } from './buffer.ts';
+import type { Module, ModuleCache } from './common-js.ts';
+import { attributeToGap, unsupported } from './state.ts';
 
 /** Returns the `require` function that remains after bundling. */
 export function createRequire(

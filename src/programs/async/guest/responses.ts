@@ -2,14 +2,14 @@
 import type { EventEmitter } from 'node:events';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import type { AwaitedResponse } from '../../../core/sim/process/programs.js';
-import type { ProgramInfo } from '../port.js';
-import { callerOf } from './context.js';
-import { isOwnCall, ownPlaceOf } from './failure.js';
-import type { PendingWork } from './pending-work.js';
-import type { ProcessState } from './state.js';
-import type { System } from './system.js';
-import { hasAssertion } from './timers.js';
+import type { AwaitedResponse } from '../../../core/sim/process/programs.ts';
+import type { ProgramInfo } from '../port.ts';
+import { callerOf } from './context.ts';
+import { isOwnCall, ownPlaceOf } from './failure.ts';
+import type { PendingWork } from './pending-work.ts';
+import type { ProcessState } from './state.ts';
+import type { System } from './system.ts';
+import { hasAssertion } from './timers.ts';
 
 const RESPONSE_EVENTS = ['response', 'upgrade', 'connect'];
 const DATA_EVENTS = ['data', 'readable'];

@@ -1,10 +1,10 @@
 // The entry point of the runtime, which the build compiles to dist/async/runtime.js.
-import type { GuestProcess, Launch, Port, ProgramInfo } from '../port.js';
-import { formatStack } from './failure.js';
-import { createGlobals, STANDARD } from './globals.js';
-import { createProcess } from './process.js';
-import { current } from './state.js';
-import type { ProgramCode } from './system.js';
+import type { GuestProcess, Launch, Port, ProgramInfo } from '../port.ts';
+import { formatStack } from './failure.ts';
+import { createGlobals, STANDARD } from './globals.ts';
+import { createProcess } from './process.ts';
+import { current } from './state.ts';
+import type { ProgramCode } from './system.ts';
 
 const realm = globalThis as Record<PropertyKey, unknown>;
 

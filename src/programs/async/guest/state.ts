@@ -1,5 +1,5 @@
-import type { AwaitSite, Port } from '../port.js';
-import type { AsyncCall } from './async-call.js';
+import type { AwaitSite, Port } from '../port.ts';
+import type { AsyncCall } from './async-call.ts';
 
 // The limit is a step count instead of a time, so that an endless loop fails at the same place on every machine.
 const MAX_STEPS = 1_000_000;

@@ -1,8 +1,8 @@
-import type { TimerName } from '../port.js';
-import { callerOf, inContext } from './context.js';
-import { timerPromises } from './modules/timer-waits.js';
-import { INT32_MAX, ofType, overflowWarning } from './modules/validate.js';
-import { countStep, current, executors } from './state.js';
+import type { TimerName } from '../port.ts';
+import { callerOf, inContext } from './context.ts';
+import { timerPromises } from './modules/timer-waits.ts';
+import { INT32_MAX, ofType, overflowWarning } from './modules/validate.ts';
+import { countStep, current, executors } from './state.ts';
 
 /**
  * The delay of `setImmediate`. The delay is positive so that virtual time advances for a program that polls with

@@ -1,5 +1,5 @@
-import { bytesOf } from './buffer.js';
-import { replaceInProcesses, unsupported } from './state.js';
+import { bytesOf } from './buffer.ts';
+import { replaceInProcesses, unsupported } from './state.ts';
 
 interface WebAssemblyApi {
   readonly Module: new (bytes: Uint8Array) => object;

@@ -1,6 +1,6 @@
 import type { AnyNode, AssignmentProperty, MemberExpression, Program, Property } from 'acorn';
 import type { analyze } from 'eslint-scope';
-import { loadParser, loadScopeAnalyser, loadWalker } from '../../../io/build-tools.js';
+import { loadParser, loadScopeAnalyser, loadWalker } from '../../../io/build-tools.ts';
 
 type Scope = NonNullable<ReturnType<typeof analyze>['globalScope']>['childScopes'][number];
 type Variable = NonNullable<ReturnType<Scope['set']['get']>>;

@@ -1,4 +1,4 @@
-import type { Bundle } from './bundle.js';
+import type { Bundle } from './bundle.ts';
 
 export const bundleCoverage: {
   /** Set by workers that measure coverage. Receives each async program, and the directory of its source map. */

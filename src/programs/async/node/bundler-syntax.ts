@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Metafile } from 'esbuild';
-import { loadWalker } from '../../../io/build-tools.js';
-import { isFile, isInstalled } from '../../../io/files.js';
-import { packageOf } from '../port.js';
-import { Bindings } from './bindings.js';
-import { parseFile } from './idioms.js';
-import { VIRTUAL } from './modules.js';
-import { ancestorsOf } from './project.js';
+import { loadWalker } from '../../../io/build-tools.ts';
+import { isFile, isInstalled } from '../../../io/files.ts';
+import { packageOf } from '../port.ts';
+import { Bindings } from './bindings.ts';
+import { parseFile } from './idioms.ts';
+import { VIRTUAL } from './modules.ts';
+import { ancestorsOf } from './project.ts';
 
 /** The tools that load such modules, as a dependency or a script in package.json names them. */
 const TOOLS = new RegExp(

@@ -3,9 +3,9 @@
 // an enum is an ordinary object, as it is in Node.
 import { resolve } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { inlineMapOf } from '../../../io/compile/error-places.js';
-import { applyEdits, type Edit, lineBreaksIn } from './edits.js';
-import { NO_DECLARATOR } from './idioms.js';
+import { inlineMapOf } from '../../../io/compile/error-places.ts';
+import { applyEdits, type Edit, lineBreaksIn } from './edits.ts';
+import { NO_DECLARATOR } from './idioms.ts';
 
 export const MAY_HAVE_ENUM = /\benum\s+[\w$]+\s*\{/;
 /** An idiom from its start, such as `require: NodeRequire = createRequire(import.meta.url)`. */

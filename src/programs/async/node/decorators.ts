@@ -1,7 +1,7 @@
 // The bundler compiles decorators, but cannot emit the type metadata by which NestJS and some ORMs find dependencies.
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { loadTsconfigReader } from '../../../io/build-tools.js';
+import { loadTsconfigReader } from '../../../io/build-tools.ts';
 
 const ADVICE =
   "TypeScript's emitDecoratorMetadata is not simulated. Compile the project with tsc, and name the compiled file in 'main'";

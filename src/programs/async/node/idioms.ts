@@ -1,12 +1,12 @@
 import module from 'node:module';
 import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
-import { loadWalker } from '../../../io/build-tools.js';
-import { Bindings, hasFallback, nameOf, parse } from './bindings.js';
-import { type Edit, insertion, lineBreaksIn } from './edits.js';
-import { isSimulated } from './modules.js';
-import type { Resolve } from './node-imports.js';
-import { pathInProject } from './project.js';
+import { loadWalker } from '../../../io/build-tools.ts';
+import { Bindings, hasFallback, nameOf, parse } from './bindings.ts';
+import { type Edit, insertion, lineBreaksIn } from './edits.ts';
+import { isSimulated } from './modules.ts';
+import type { Resolve } from './node-imports.ts';
+import { pathInProject } from './project.ts';
 
 /** Only saves the parsing of files that cannot contain an idiom. */
 export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;

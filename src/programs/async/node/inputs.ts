@@ -1,10 +1,10 @@
 // What the runs of async programs depend on, so that a cached result is used only while it is valid.
 import { createHash } from 'node:crypto';
-import type { AsyncPrograms } from '../../../core/protocol/definition.js';
-import type { ProbeInputs } from '../../../io/probe-results.js';
-import type { LinkedPrograms } from '../define.js';
-import type { Project } from '../port.js';
-import { runtimeCode } from './realms.js';
+import type { AsyncPrograms } from '../../../core/protocol/definition.ts';
+import type { ProbeInputs } from '../../../io/probe-results.ts';
+import type { LinkedPrograms } from '../define.ts';
+import type { Project } from '../port.ts';
+import { runtimeCode } from './realms.ts';
 
 type Question = 'read' | 'kindOf';
 /** What programs have learnt about the project's files. */

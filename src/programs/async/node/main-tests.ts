@@ -1,11 +1,11 @@
 // TypeScript with an `export` is often compiled to CommonJS, and may therefore test `require.main === module`. The
 // bundler gives such a file no `module`, so the test is decided here.
 import type { AnyNode, Program } from 'acorn';
-import { loadWalker } from '../../../io/build-tools.js';
-import { hasFallback, nameOf } from './bindings.js';
-import { lineBreaksIn } from './edits.js';
-import { parseFile } from './idioms.js';
-import { hasGuardedMain } from './skipped-main.js';
+import { loadWalker } from '../../../io/build-tools.ts';
+import { hasFallback, nameOf } from './bindings.ts';
+import { lineBreaksIn } from './edits.ts';
+import { parseFile } from './idioms.ts';
+import { hasGuardedMain } from './skipped-main.ts';
 
 const MAIN_TEST = /\b(?:require\.main\s*[!=]==?\s*module|module\s*[!=]==?\s*require\.main)\b(?!\??\.|\[)/g;
 

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join } from 'node:path';
-import { readCached, writeCached } from '../../../io/cache.js';
-import { CustomProtocolError } from '../../../io/custom-protocol-error.js';
-import { skipWebAssemblyOptimisation } from '../../../io/engine.js';
-import type { Database } from '../port.js';
-import { SESSION_NOTICE } from '../postgres-options.js';
-import { type Emscripten, snapshotOf } from './postgres-snapshot.js';
+import { readCached, writeCached } from '../../../io/cache.ts';
+import { CustomProtocolError } from '../../../io/custom-protocol-error.ts';
+import { skipWebAssemblyOptimisation } from '../../../io/engine.ts';
+import type { Database } from '../port.ts';
+import { SESSION_NOTICE } from '../postgres-options.ts';
+import { type Emscripten, snapshotOf } from './postgres-snapshot.ts';
 
 const PACKAGE = '@electric-sql/pglite';
 /** The snapshot depends on PGlite's internals, so other versions are refused. */

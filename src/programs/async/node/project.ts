@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
-import { forwardSlashes } from '../../../io/files.js';
-import { FILE_LIMITS } from '../../os/fs/limits.js';
-import { NotSimulatedError } from '../../shared/errors.js';
-import { APP, isInProject } from '../node-files.js';
-import type { Project } from '../port.js';
+import { forwardSlashes } from '../../../io/files.ts';
+import { FILE_LIMITS } from '../../os/fs/limits.ts';
+import { NotSimulatedError } from '../../shared/errors.ts';
+import { APP, isInProject } from '../node-files.ts';
+import type { Project } from '../port.ts';
 
 const PACKAGES = `${APP}/node_modules/`;
 /** The directories that programs cannot see, because their contents change between runs of the same scenario. */

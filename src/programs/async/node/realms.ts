@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import vm from 'node:vm';
-import { readCached, writeCached } from '../../../io/cache.js';
-import { limitHeapGrowth } from '../../../io/engine.js';
-import { NotSimulatedError } from '../../shared/errors.js';
-import type { StartProcess } from '../guest/runtime.js';
-import type { ProgramCode } from '../guest/system.js';
-import { type Launch, PROGRAM_SCRIPT } from '../port.js';
-import { type Bundle, isLarge } from './bundle.js';
-import { bundleCoverage } from './bundle-coverage.js';
-import { runtimeDirectory } from './modules.js';
-import { Snapshot } from './snapshot.js';
+import { readCached, writeCached } from '../../../io/cache.ts';
+import { limitHeapGrowth } from '../../../io/engine.ts';
+import { NotSimulatedError } from '../../shared/errors.ts';
+import type { StartProcess } from '../guest/runtime.ts';
+import type { ProgramCode } from '../guest/system.ts';
+import { type Launch, PROGRAM_SCRIPT } from '../port.ts';
+import { type Bundle, isLarge } from './bundle.ts';
+import { bundleCoverage } from './bundle-coverage.ts';
+import { runtimeDirectory } from './modules.ts';
+import { Snapshot } from './snapshot.ts';
 
 /** The runtime, as an expression whose value has the exports of guest/runtime.ts. */
 export function runtimeCode(): string {

@@ -1,7 +1,7 @@
 // `typeof module` is 'undefined' in an ES module, so a main test behind that guard never holds. The program then does
 // nothing, as in Node, and the run says why.
 import type { AnyNode, Program } from 'acorn';
-import { loadWalker } from '../../../io/build-tools.js';
+import { loadWalker } from '../../../io/build-tools.ts';
 
 /** The compiler has normalised the spaces and the quotes. */
 const MODULE_GUARD = /^(typeof module (!==? "undefined"|===? "object")|"undefined" !==? typeof module)$/;

@@ -1,11 +1,11 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Launch } from '../child.js';
-import { Guard } from './guard.js';
-import { Pipes } from './pipes.js';
-import { type ProgramGroup, ProgramProcess } from './program-process.js';
-import { Watchdog } from './watchdog.js';
+import type { Launch } from '../child.ts';
+import { Guard } from './guard.ts';
+import { Pipes } from './pipes.ts';
+import { type ProgramGroup, ProgramProcess } from './program-process.ts';
+import { Watchdog } from './watchdog.ts';
 
 /**
  * The shared resources are created when the first external program starts, because most runs use no external programs.

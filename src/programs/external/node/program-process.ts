@@ -2,16 +2,16 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { seconds } from '../../../core/base/text/quantities.js';
-import { causeOfEnding } from '../../shared/causes.js';
-import { ProgramError } from '../../shared/errors.js';
-import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../shared/stderr.js';
-import { type Child, isIdle, type Time } from '../child.js';
-import type { Guard } from './guard.js';
-import { InputQueue } from './input-queue.js';
-import type { Pipes } from './pipes.js';
-import { endingOf, HAS_PROC, recordedEnding, recordingStatus } from './process-status.js';
-import type { Watchdog } from './watchdog.js';
+import { seconds } from '../../../core/base/text/quantities.ts';
+import { causeOfEnding } from '../../shared/causes.ts';
+import { ProgramError } from '../../shared/errors.ts';
+import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../shared/stderr.ts';
+import { type Child, isIdle, type Time } from '../child.ts';
+import type { Guard } from './guard.ts';
+import { InputQueue } from './input-queue.ts';
+import type { Pipes } from './pipes.ts';
+import { endingOf, HAS_PROC, recordedEnding, recordingStatus } from './process-status.ts';
+import type { Watchdog } from './watchdog.ts';
 
 /** The maximum size of one response, in bytes. */
 const MOST_ANSWERED = 16 * 2 ** 20;

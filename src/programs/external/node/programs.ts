@@ -1,19 +1,19 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { GoBuild, ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Programs } from '../../../core/scenario/registry.js';
-import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.js';
-import { isInPath } from '../../../io/search-path.js';
-import { Servers } from '../../servers/node/servers.js';
-import { registerBinaries } from '../../shared/binaries.js';
-import { ProgramError } from '../../shared/errors.js';
-import { problemWithExternalPrograms } from '../../shared/node/platforms.js';
-import { wasmPrograms } from '../../wasm/index.js';
-import { type LoadedModule, loadModule } from '../../wasm/node/modules.js';
-import { runsAsWebAssembly } from '../../wasm/node/recognise.js';
-import type { Launch } from '../child.js';
-import { programs } from '../index.js';
-import { launcher } from './launcher.js';
+import type { GoBuild, ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Programs } from '../../../core/scenario/registry.ts';
+import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.ts';
+import { isInPath } from '../../../io/search-path.ts';
+import { Servers } from '../../servers/node/servers.ts';
+import { registerBinaries } from '../../shared/binaries.ts';
+import { ProgramError } from '../../shared/errors.ts';
+import { problemWithExternalPrograms } from '../../shared/node/platforms.ts';
+import { wasmPrograms } from '../../wasm/index.ts';
+import { type LoadedModule, loadModule } from '../../wasm/node/modules.ts';
+import { runsAsWebAssembly } from '../../wasm/node/recognise.ts';
+import type { Launch } from '../child.ts';
+import { programs } from '../index.ts';
+import { launcher } from './launcher.ts';
 
 type MaelstromBuild = Exclude<GoBuild, 'sockets'>;
 

@@ -1,14 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { createInterface } from 'node:readline';
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { Model } from '../../../core/models/model.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import { NodeDisk } from '../../../core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../core/sim/message.js';
-import type { Handler, Host, Process } from '../../../core/sim/node.js';
-import type { Program } from '../../../core/sim/node-plan.js';
-import { Signatures, type Signed } from '../../../core/sim/signatures.js';
-import { type Body, Language } from '../words.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { Model } from '../../../core/models/model.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import { NodeDisk } from '../../../core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
+import type { Handler, Host, Process } from '../../../core/sim/node.ts';
+import type { Program } from '../../../core/sim/node-plan.ts';
+import { Signatures, type Signed } from '../../../core/sim/signatures.ts';
+import { type Body, Language } from '../words.ts';
 
 /** A client request that one node forwards to another, because Maelstrom clients do not follow redirects. */
 interface Passed extends Body {

@@ -1,6 +1,6 @@
 import { fstatSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { HAS_PROC } from './process-status.js';
+import { HAS_PROC } from './process-status.ts';
 
 /**
  * The response timeout for a program, in milliseconds. Virtual time is frozen while the simulator waits, so the timeout

@@ -1,7 +1,7 @@
-import type { Json } from '../../../core/models/model.js';
-import type { Body } from '../words.js';
-import { Service } from './service.js';
-import { keyOf, outcomeOf } from './values.js';
+import type { Json } from '../../../core/models/model.ts';
+import type { Body } from '../words.ts';
+import { Service } from './service.ts';
+import { keyOf, outcomeOf } from './values.ts';
 
 /** A linearizable key-value store, which executes requests one at a time. */
 export class LinKv extends Service {

@@ -1,5 +1,5 @@
-import type { Body } from '../words.js';
-import { Service } from './service.js';
+import type { Body } from '../words.ts';
+import { Service } from './service.ts';
 
 /** A timestamp oracle, which returns strictly increasing timestamps. */
 export class LinTso extends Service {

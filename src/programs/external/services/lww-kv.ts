@@ -1,8 +1,8 @@
-import type { Json } from '../../../core/models/model.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Body } from '../words.js';
-import { Service } from './service.js';
-import { keyOf, outcomeOf } from './values.js';
+import type { Json } from '../../../core/models/model.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Body } from '../words.ts';
+import { Service } from './service.ts';
+import { keyOf, outcomeOf } from './values.ts';
 
 const REPLICAS = 5;
 /** The maximum clock skew between replicas. */

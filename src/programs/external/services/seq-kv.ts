@@ -1,9 +1,9 @@
-import { equalJson } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Body } from '../words.js';
-import { Service } from './service.js';
-import { keyOf, outcomeOf } from './values.js';
+import { equalJson } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Body } from '../words.ts';
+import { Service } from './service.ts';
+import { keyOf, outcomeOf } from './values.ts';
 
 /** The value of a key from a given change onward. Changes are numbered across all keys. */
 interface Version {

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Body, Passed } from '../words.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Body, Passed } from '../words.ts';
 
 /** A Maelstrom error code (doc/protocol.md). */
 const NOT_SUPPORTED = 10;

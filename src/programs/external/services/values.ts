@@ -1,7 +1,7 @@
-import { canonicalText, equalJson } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Body } from '../words.js';
-import { errorOf } from './service.js';
+import { canonicalText, equalJson } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Body } from '../words.ts';
+import { errorOf } from './service.ts';
 
 export const KEY_DOES_NOT_EXIST = 20;
 export const PRECONDITION_FAILED = 22;

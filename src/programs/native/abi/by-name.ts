@@ -1,4 +1,4 @@
-import * as C from './constants.js';
+import * as C from './constants.ts';
 
 export type Constant = keyof typeof C;
 

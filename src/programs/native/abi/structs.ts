@@ -2,7 +2,7 @@
  * The structures of x86-64 Linux, with the fields that the simulator uses. A test compares every size and offset with
  * the headers.
  */
-import { be16, be32, i16, i32, i64, raw, Struct, u8, u16, u32 } from './struct.js';
+import { be16, be32, i16, i32, i64, raw, Struct, u8, u16, u32 } from './struct.ts';
 
 /** stat(2). */
 export const Stat = new Struct('struct stat', 144, {

@@ -5,21 +5,21 @@
  * destination and completes at three moments that the seed decides, independently of other requests.
  */
 
-import { release, retain } from '../../os/descriptors.js';
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import type { Sync } from '../../os/fs/storage.js';
-import * as C from '../abi/constants.js';
-import { Iocb, IoEvent } from '../abi/structs.js';
-import { EventCounter } from '../descriptions/notifications.js';
-import { attempt, E, reject } from '../errno.js';
-import { DiskFile, FileDescription } from '../files/open-files.js';
-import { maskAt } from '../kernel/signals.js';
-import type { AioContext, Thread } from '../kernel/tasks.js';
-import { deadlineAfter } from '../kernel/time.js';
-import { MOST_AIO_EVENTS } from '../limits.js';
-import { EMPTY, joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.js';
-import { type Declarations, long, pointer, syscall, uint } from './declaration.js';
-import { isDirect, requireAlignment, syncAfterWrite } from './transfers.js';
+import { release, retain } from '../../os/descriptors.ts';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import type { Sync } from '../../os/fs/storage.ts';
+import * as C from '../abi/constants.ts';
+import { Iocb, IoEvent } from '../abi/structs.ts';
+import { EventCounter } from '../descriptions/notifications.ts';
+import { attempt, E, reject } from '../errno.ts';
+import { DiskFile, FileDescription } from '../files/open-files.ts';
+import { maskAt } from '../kernel/signals.ts';
+import type { AioContext, Thread } from '../kernel/tasks.ts';
+import { deadlineAfter } from '../kernel/time.ts';
+import { MOST_AIO_EVENTS } from '../limits.ts';
+import { EMPTY, joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.ts';
+import { type Declarations, long, pointer, syscall, uint } from './declaration.ts';
+import { isDirect, requireAlignment, syncAfterWrite } from './transfers.ts';
 
 /** Linux rounds a context up to whole pages, so programs may submit more than they have asked for. */
 const LEAST_CAPACITY = PAGE_BYTES / IoEvent.size;

@@ -1,18 +1,18 @@
 /** The calls that read and change what is known about a file. */
 
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import type { Storage } from '../../os/fs/storage.js';
-import * as C from '../abi/constants.js';
-import { Stat, Statfs, Statx, Timespec, Utimbuf } from '../abi/structs.js';
-import { E } from '../errno.js';
-import type { FilePlace } from '../files/files.js';
-import { mountOf } from '../files/mounts.js';
-import { anonymousStatus, type FileNode, modeOf, type Status, statusOf, typeOf } from '../files/nodes.js';
-import { DiskFile, FileDescription } from '../files/open-files.js';
-import { canBeCopied, privateCopyOf } from '../files/private-copies.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.js';
-import { USER_ID } from '../limits.js';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import type { Storage } from '../../os/fs/storage.ts';
+import * as C from '../abi/constants.ts';
+import { Stat, Statfs, Statx, Timespec, Utimbuf } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import type { FilePlace } from '../files/files.ts';
+import { mountOf } from '../files/mounts.ts';
+import { anonymousStatus, type FileNode, modeOf, type Status, statusOf, typeOf } from '../files/nodes.ts';
+import { DiskFile, FileDescription } from '../files/open-files.ts';
+import { canBeCopied, privateCopyOf } from '../files/private-copies.ts';
+import type { Call, Thread } from '../kernel/tasks.ts';
+import { MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.ts';
+import { USER_ID } from '../limits.ts';
 import {
   type Argument,
   allFlags,
@@ -23,9 +23,9 @@ import {
   syscall,
   uint,
   unused,
-} from './declaration.js';
-import { keepsUser } from './identity.js';
-import { inWorkingDirectory, nodeAt, placeAt } from './paths.js';
+} from './declaration.ts';
+import { keepsUser } from './identity.ts';
+import { inWorkingDirectory, nodeAt, placeAt } from './paths.ts';
 
 type Attributes = Parameters<Storage['setAttributes']>[1];
 

@@ -3,9 +3,9 @@
  * ignored for a stated reason, or refused and recorded as a gap. A handler never sees a refused value.
  */
 
-import { CONSTANTS, type Constant } from '../abi/by-name.js';
-import { E, reject } from '../errno.js';
-import type { Call, Thread } from '../kernel/tasks.js';
+import { CONSTANTS, type Constant } from '../abi/by-name.ts';
+import { E, reject } from '../errno.ts';
+import type { Call, Thread } from '../kernel/tasks.ts';
 
 export interface Support {
   readonly implemented?: readonly Constant[];

@@ -1,16 +1,16 @@
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import * as C from '../abi/constants.js';
-import type { Description } from '../descriptions/description.js';
-import { EventCounter } from '../descriptions/notifications.js';
-import { Pipe, PipeEnd } from '../descriptions/pipe.js';
-import { Socket } from '../descriptions/socket.js';
-import { E } from '../errno.js';
-import { FileDescription } from '../files/open-files.js';
-import type { Thread } from '../kernel/tasks.js';
-import { ints } from '../memory.js';
-import { allFlags, anyOf, type Declarations, int, long, oneOf, pointer, syscall, uint } from './declaration.js';
-import { IOCTL } from './ioctl.js';
-import { lockRecord } from './locks.js';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import * as C from '../abi/constants.ts';
+import type { Description } from '../descriptions/description.ts';
+import { EventCounter } from '../descriptions/notifications.ts';
+import { Pipe, PipeEnd } from '../descriptions/pipe.ts';
+import { Socket } from '../descriptions/socket.ts';
+import { E } from '../errno.ts';
+import { FileDescription } from '../files/open-files.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { ints } from '../memory.ts';
+import { allFlags, anyOf, type Declarations, int, long, oneOf, pointer, syscall, uint } from './declaration.ts';
+import { IOCTL } from './ioctl.ts';
+import { lockRecord } from './locks.ts';
 
 const CHANGEABLE_FLAGS = C.O_NONBLOCK | C.O_APPEND | C.O_DIRECT;
 /** Linux sets this flag on every file of a 64-bit process. The C library defines O_LARGEFILE as 0. */

@@ -1,15 +1,15 @@
-import { textOf } from '../../os/data.js';
-import * as C from '../abi/constants.js';
-import { ElfHeader } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import { type FileNode, modeOf, typeOf } from '../files/nodes.js';
-import type { Kernel } from '../kernel/kernel.js';
-import { endProgram } from '../kernel/lifecycle.js';
-import { NEVER } from '../kernel/scheduler.js';
-import type { Caller, Process, Thread } from '../kernel/tasks.js';
-import { bytesOf, Memory } from '../memory.js';
-import type { TracedThread } from '../tracer.js';
-import { NAME_BYTES } from './prctl.js';
+import { textOf } from '../../os/data.ts';
+import * as C from '../abi/constants.ts';
+import { ElfHeader } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import { type FileNode, modeOf, typeOf } from '../files/nodes.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { endProgram } from '../kernel/lifecycle.ts';
+import { NEVER } from '../kernel/scheduler.ts';
+import type { Caller, Process, Thread } from '../kernel/tasks.ts';
+import { bytesOf, Memory } from '../memory.ts';
+import type { TracedThread } from '../tracer.ts';
+import { NAME_BYTES } from './prctl.ts';
 
 /** Linux reads this much of a script's first line, and follows this many interpreters. */
 const [HEADER_BYTES, MOST_INTERPRETERS] = [256, 4];

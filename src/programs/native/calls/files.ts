@@ -1,17 +1,17 @@
 /** The calls on open files and directories, other than reading and writing. */
-import type { Sync } from '../../os/fs/storage.js';
-import * as C from '../abi/constants.js';
-import { Dirent } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import { DISK_MOUNT, mountOf } from '../files/mounts.js';
-import { statusOf, typeOf } from '../files/nodes.js';
-import { DiskFile, FileDescription } from '../files/open-files.js';
-import { childOf, namesIn } from '../files/paths.js';
-import { Device } from '../files/special-files.js';
-import type { Thread } from '../kernel/tasks.js';
-import { aligned, bytesOf, joined, LONG_BYTES } from '../memory.js';
-import { allValues, anyOf, type Declarations, int, long, pointer, syscall, uint } from './declaration.js';
-import { FLOCK } from './locks.js';
+import type { Sync } from '../../os/fs/storage.ts';
+import * as C from '../abi/constants.ts';
+import { Dirent } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import { DISK_MOUNT, mountOf } from '../files/mounts.ts';
+import { statusOf, typeOf } from '../files/nodes.ts';
+import { DiskFile, FileDescription } from '../files/open-files.ts';
+import { childOf, namesIn } from '../files/paths.ts';
+import { Device } from '../files/special-files.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { aligned, bytesOf, joined, LONG_BYTES } from '../memory.ts';
+import { allValues, anyOf, type Declarations, int, long, pointer, syscall, uint } from './declaration.ts';
+import { FLOCK } from './locks.ts';
 
 /** How much of a hole is written at once. */
 const ZEROES = 2 ** 20;

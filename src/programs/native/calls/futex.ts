@@ -1,13 +1,13 @@
-import { assert } from '../../../core/base/assert.js';
-import * as C from '../abi/constants.js';
-import { RobustListHead } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import { ANY_WAITER } from '../kernel/futexes.js';
-import type { Thread } from '../kernel/tasks.js';
-import { deadlineAfter, deadlineAt } from '../kernel/time.js';
-import { INT_BYTES, ints, longs } from '../memory.js';
-import { allFlags, allValues, type Declarations, int, long, oneOf, pointer, syscall, unionOf } from './declaration.js';
-import { threadWithId } from './scheduling.js';
+import { assert } from '../../../core/base/assert.ts';
+import * as C from '../abi/constants.ts';
+import { RobustListHead } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import { ANY_WAITER } from '../kernel/futexes.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { deadlineAfter, deadlineAt } from '../kernel/time.ts';
+import { INT_BYTES, ints, longs } from '../memory.ts';
+import { allFlags, allValues, type Declarations, int, long, oneOf, pointer, syscall, unionOf } from './declaration.ts';
+import { threadWithId } from './scheduling.ts';
 
 const MODIFIERS = C.FUTEX_PRIVATE_FLAG | C.FUTEX_CLOCK_REALTIME;
 

@@ -1,13 +1,13 @@
 /** What a program learns about its user and its machine. Every process belongs to the same unprivileged user. */
 
-import { CONSTANTS } from '../abi/by-name.js';
-import * as C from '../abi/constants.js';
-import { CapabilityData, Rlimit, Sysinfo, Utsname } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import { KERNEL_RELEASE } from '../files/special-files.js';
-import type { Thread } from '../kernel/tasks.js';
-import { LIMITS, REPORTED_MEMORY_BYTES, USER_ID } from '../limits.js';
-import { bytesOf, ints, lengthOf } from '../memory.js';
+import { CONSTANTS } from '../abi/by-name.ts';
+import * as C from '../abi/constants.ts';
+import { CapabilityData, Rlimit, Sysinfo, Utsname } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import { KERNEL_RELEASE } from '../files/special-files.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { LIMITS, REPORTED_MEMORY_BYTES, USER_ID } from '../limits.ts';
+import { bytesOf, ints, lengthOf } from '../memory.ts';
 import {
   allFlags,
   type Declaration,
@@ -18,8 +18,8 @@ import {
   syscall,
   uint,
   unused,
-} from './declaration.js';
-import { processWithId } from './processes.js';
+} from './declaration.ts';
+import { processWithId } from './processes.ts';
 
 /** The limits whose values have no effect. The remaining ones concern features that a node does not have. */
 const NOT_ENFORCED = [

@@ -1,14 +1,14 @@
 /** The requests of ioctl(2). What a request means depends on the kind of descriptor, so the handler records the gaps. */
 
-import * as C from '../abi/constants.js';
-import { Ifconf, Ifreq, Sockaddr, SockaddrIn } from '../abi/structs.js';
-import { interfacesOf, type NetworkInterface } from '../descriptions/netlink.js';
-import { Socket } from '../descriptions/socket.js';
-import { E, reject } from '../errno.js';
-import { FileDescription } from '../files/open-files.js';
-import type { Thread } from '../kernel/tasks.js';
-import { bytesOf, ints, joined } from '../memory.js';
-import { int, pointer, syscall, uint } from './declaration.js';
+import * as C from '../abi/constants.ts';
+import { Ifconf, Ifreq, Sockaddr, SockaddrIn } from '../abi/structs.ts';
+import { interfacesOf, type NetworkInterface } from '../descriptions/netlink.ts';
+import { Socket } from '../descriptions/socket.ts';
+import { E, reject } from '../errno.ts';
+import { FileDescription } from '../files/open-files.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { bytesOf, ints, joined } from '../memory.ts';
+import { int, pointer, syscall, uint } from './declaration.ts';
 
 /** The types of the requests for the flags and extents of files, such as FS_IOC_GETFLAGS and FS_IOC_FSGETXATTR. */
 const FILE_SYSTEM_TYPES = ['f', 'X'].map((letter) => letter.charCodeAt(0));

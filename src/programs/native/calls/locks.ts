@@ -1,13 +1,13 @@
 /** Advisory locks: the record locks of fcntl(2), and flock(2). */
 
-import * as C from '../abi/constants.js';
-import { Flock } from '../abi/structs.js';
-import type { Description } from '../descriptions/description.js';
-import { E, reject } from '../errno.js';
-import type { Lock } from '../files/locks.js';
-import { FileDescription } from '../files/open-files.js';
-import type { Thread } from '../kernel/tasks.js';
-import { int, oneOf, syscall } from './declaration.js';
+import * as C from '../abi/constants.ts';
+import { Flock } from '../abi/structs.ts';
+import type { Description } from '../descriptions/description.ts';
+import { E, reject } from '../errno.ts';
+import type { Lock } from '../files/locks.ts';
+import { FileDescription } from '../files/open-files.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { int, oneOf, syscall } from './declaration.ts';
 
 const RECORD_KINDS: Readonly<Record<number, Lock['kind']>> = {
   [C.F_RDLCK]: 'shared',

@@ -1,20 +1,20 @@
 /** Mappings of files and shared memory. The tracer leaves private anonymous memory to Linux. */
 
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import * as C from '../abi/constants.js';
-import { IpcPerm, ShmidDs } from '../abi/structs.js';
-import { E } from '../errno.js';
-import { FileDescription } from '../files/open-files.js';
-import type { SharedMemory } from '../files/shared-ranges.js';
-import type { Kernel } from '../kernel/kernel.js';
-import type { Segment } from '../kernel/segments.js';
-import type { Thread } from '../kernel/tasks.js';
-import { USER_ID } from '../limits.js';
-import { hasAll } from '../memory.js';
-import type { Mapping } from '../tracer.js';
-import { anyOf, type Declarations, int, long, oneOf, pointer, syscall, unused, withoutEffect } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
-import { waitForSyncs } from './files.js';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import * as C from '../abi/constants.ts';
+import { IpcPerm, ShmidDs } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import { FileDescription } from '../files/open-files.ts';
+import type { SharedMemory } from '../files/shared-ranges.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Segment } from '../kernel/segments.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { USER_ID } from '../limits.ts';
+import { hasAll } from '../memory.ts';
+import type { Mapping } from '../tracer.ts';
+import { anyOf, type Declarations, int, long, oneOf, pointer, syscall, unused, withoutEffect } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
+import { waitForSyncs } from './files.ts';
 
 function map({ real }: Thread, mapping: Mapping, memory: SharedMemory): number {
   const start = real.map(mapping);

@@ -1,19 +1,19 @@
 /** Sending and receiving with addresses, flags and descriptors. */
 
-import { release } from '../../os/descriptors.js';
-import * as C from '../abi/constants.js';
-import { Cmsghdr, Mmsghdr, Msghdr, SockaddrStorage } from '../abi/structs.js';
-import type { Description } from '../descriptions/description.js';
-import type { Received, Socket } from '../descriptions/socket.js';
-import { E, reject } from '../errno.js';
-import { NEVER } from '../kernel/scheduler.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { deadlineAfter } from '../kernel/time.js';
-import { aligned, EMPTY, INT_BYTES, intIn, ints, joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.js';
-import { anyOf, type Declarations, int, long, pointer, syscall, uint } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
-import { putAddress, socketAt } from './sockets.js';
-import { persist, waits, writeAll } from './transfers.js';
+import { release } from '../../os/descriptors.ts';
+import * as C from '../abi/constants.ts';
+import { Cmsghdr, Mmsghdr, Msghdr, SockaddrStorage } from '../abi/structs.ts';
+import type { Description } from '../descriptions/description.ts';
+import type { Received, Socket } from '../descriptions/socket.ts';
+import { E, reject } from '../errno.ts';
+import { NEVER } from '../kernel/scheduler.ts';
+import type { Call, Thread } from '../kernel/tasks.ts';
+import { deadlineAfter } from '../kernel/time.ts';
+import { aligned, EMPTY, INT_BYTES, intIn, ints, joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.ts';
+import { anyOf, type Declarations, int, long, pointer, syscall, uint } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
+import { putAddress, socketAt } from './sockets.ts';
+import { persist, waits, writeAll } from './transfers.ts';
 
 /** Returns the descriptions that the control messages of cmsg(3) pass to the receiver. */
 function rightsIn(thread: Thread, socket: Socket, control: Uint8Array): readonly Description[] {

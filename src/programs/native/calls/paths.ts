@@ -1,16 +1,16 @@
 /** The calls that create, remove and follow names. */
 
-import * as C from '../abi/constants.js';
-import { Inotify } from '../descriptions/inotify.js';
-import { PipeEnd } from '../descriptions/pipe.js';
-import { E, reject } from '../errno.js';
-import type { FilePlace, OwnPlace } from '../files/files.js';
-import { type FileNode, typeOf, type VirtualNode } from '../files/nodes.js';
-import { FileDescription } from '../files/open-files.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { bytesOf, hasAll } from '../memory.js';
-import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, uint, unused } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
+import * as C from '../abi/constants.ts';
+import { Inotify } from '../descriptions/inotify.ts';
+import { PipeEnd } from '../descriptions/pipe.ts';
+import { E, reject } from '../errno.ts';
+import type { FilePlace, OwnPlace } from '../files/files.ts';
+import { type FileNode, typeOf, type VirtualNode } from '../files/nodes.ts';
+import { FileDescription } from '../files/open-files.ts';
+import type { Call, Thread } from '../kernel/tasks.ts';
+import { bytesOf, hasAll } from '../memory.ts';
+import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, uint, unused } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
 
 export function nodeOfDescriptor(thread: Thread, fd: number): FileNode {
   if (fd === C.AT_FDCWD) return thread.process.directory;

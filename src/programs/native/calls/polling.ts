@@ -1,19 +1,19 @@
-import { release, retain } from '../../os/descriptors.js';
-import * as C from '../abi/constants.js';
-import { readInteger, writeInteger } from '../abi/struct.js';
-import { EpollEvent, Pollfd } from '../abi/structs.js';
-import { reportedEvents } from '../descriptions/description.js';
-import { Epoll } from '../descriptions/epoll.js';
-import { E, reject } from '../errno.js';
-import { FileDescription } from '../files/open-files.js';
-import { Device } from '../files/special-files.js';
-import { NEVER } from '../kernel/scheduler.js';
-import { maskAt } from '../kernel/signals.js';
-import type { Thread } from '../kernel/tasks.js';
-import { deadlineAfter, MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.js';
-import { joined } from '../memory.js';
-import { allFlags, allValues, type Declarations, int, pointer, syscall, uint } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
+import { release, retain } from '../../os/descriptors.ts';
+import * as C from '../abi/constants.ts';
+import { readInteger, writeInteger } from '../abi/struct.ts';
+import { EpollEvent, Pollfd } from '../abi/structs.ts';
+import { reportedEvents } from '../descriptions/description.ts';
+import { Epoll } from '../descriptions/epoll.ts';
+import { E, reject } from '../errno.ts';
+import { FileDescription } from '../files/open-files.ts';
+import { Device } from '../files/special-files.ts';
+import { NEVER } from '../kernel/scheduler.ts';
+import { maskAt } from '../kernel/signals.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { deadlineAfter, MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.ts';
+import { joined } from '../memory.ts';
+import { allFlags, allValues, type Declarations, int, pointer, syscall, uint } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
 
 /** The events that make a descriptor ready in `readfds`, `writefds` and `exceptfds`. Urgent data never arrives. */
 const SELECTED_EVENTS = [C.POLLIN | C.POLLHUP | C.POLLERR, C.POLLOUT | C.POLLERR, 0];

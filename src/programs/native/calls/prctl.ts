@@ -1,13 +1,13 @@
 /** The options of prctl(2). */
 
-import { CONSTANTS } from '../abi/by-name.js';
-import * as C from '../abi/constants.js';
-import { E } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { TIMER_SLACK_NS } from '../kernel/time.js';
-import { LAST_CAPABILITY } from '../limits.js';
-import { bytesOf, ints, joined } from '../memory.js';
-import { long, oneOf, syscall } from './declaration.js';
+import { CONSTANTS } from '../abi/by-name.ts';
+import * as C from '../abi/constants.ts';
+import { E } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { TIMER_SLACK_NS } from '../kernel/time.ts';
+import { LAST_CAPABILITY } from '../limits.ts';
+import { bytesOf, ints, joined } from '../memory.ts';
+import { long, oneOf, syscall } from './declaration.ts';
 
 /** TASK_COMM_LEN, which includes the final null byte. */
 export const NAME_BYTES = 16;

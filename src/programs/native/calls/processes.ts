@@ -1,19 +1,19 @@
-import * as C from '../abi/constants.js';
-import { Rusage, Siginfo } from '../abi/structs.js';
-import { CONTINUED, exitedWith } from '../abi/wait-status.js';
-import { ProcessHandle } from '../descriptions/notifications.js';
-import { E, reject } from '../errno.js';
-import { childSignal, endProcess, endThread } from '../kernel/lifecycle.js';
-import { BLOCKED } from '../kernel/scheduler.js';
-import { infoOf } from '../kernel/signals.js';
-import type { Process, Thread } from '../kernel/tasks.js';
-import { INIT_ID } from '../limits.js';
-import { ints } from '../memory.js';
-import { allFlags, allValues, anyOf, type Declarations, int, pointer, syscall } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
-import { exec } from './exec.js';
-import { nodeAt } from './paths.js';
-import { PRCTL } from './prctl.js';
+import * as C from '../abi/constants.ts';
+import { Rusage, Siginfo } from '../abi/structs.ts';
+import { CONTINUED, exitedWith } from '../abi/wait-status.ts';
+import { ProcessHandle } from '../descriptions/notifications.ts';
+import { E, reject } from '../errno.ts';
+import { childSignal, endProcess, endThread } from '../kernel/lifecycle.ts';
+import { BLOCKED } from '../kernel/scheduler.ts';
+import { infoOf } from '../kernel/signals.ts';
+import type { Process, Thread } from '../kernel/tasks.ts';
+import { INIT_ID } from '../limits.ts';
+import { ints } from '../memory.ts';
+import { allFlags, allValues, anyOf, type Declarations, int, pointer, syscall } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
+import { exec } from './exec.ts';
+import { nodeAt } from './paths.ts';
+import { PRCTL } from './prctl.ts';
 
 function fork(parent: Process, child: Process): void {
   const { group, session, umask, executable, args, variables } = parent;

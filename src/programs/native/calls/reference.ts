@@ -1,8 +1,8 @@
 /** The text of `explain system-calls`. It is derived from the declarations of the calls. */
 
-import { OPTION_GROUPS } from '../descriptions/socket-options.js';
-import type { Argument, Declaration } from './declaration.js';
-import { CALLS } from './table.js';
+import { OPTION_GROUPS } from '../descriptions/socket-options.ts';
+import type { Argument, Declaration } from './declaration.ts';
+import { CALLS } from './table.ts';
 
 export interface SystemCallReference {
   readonly about: string;

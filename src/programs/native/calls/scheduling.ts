@@ -1,11 +1,11 @@
 /** The calls of sched(7). A thread's settings are checked and stored, but only the seed decides which thread runs. */
 
-import * as C from '../abi/constants.js';
-import { E, reject } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { INIT_ID } from '../limits.js';
-import { bytesOfSet, ints, joined, LONG_BYTES, viewOf } from '../memory.js';
-import { type Declarations, int, oneOf, pointer, syscall, uint, withoutEffect } from './declaration.js';
+import * as C from '../abi/constants.ts';
+import { E, reject } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { INIT_ID } from '../limits.ts';
+import { bytesOfSet, ints, joined, LONG_BYTES, viewOf } from '../memory.ts';
+import { type Declarations, int, oneOf, pointer, syscall, uint, withoutEffect } from './declaration.ts';
 
 const NICE = { least: -20, most: 19 };
 const REAL_TIME_PRIORITY = { least: 1, most: 99 };

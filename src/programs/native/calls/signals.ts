@@ -1,7 +1,7 @@
-import * as C from '../abi/constants.js';
-import { Sigaction, Siginfo } from '../abi/structs.js';
-import { SignalReader } from '../descriptions/notifications.js';
-import { E, reject } from '../errno.js';
+import * as C from '../abi/constants.ts';
+import { Sigaction, Siginfo } from '../abi/structs.ts';
+import { SignalReader } from '../descriptions/notifications.ts';
+import { E, reject } from '../errno.ts';
 import {
   bitOf,
   infoOf,
@@ -11,15 +11,15 @@ import {
   type Signal,
   sendSignal,
   takePending,
-} from '../kernel/signals.js';
-import type { Process, Thread } from '../kernel/tasks.js';
-import { deadlineAfter } from '../kernel/time.js';
-import { INIT_ID } from '../limits.js';
-import { bytesOfSet } from '../memory.js';
-import { allFlags, type Declarations, int, pointer, syscall, uint, unused } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
-import { isSelectedBy, processOfHandle, processWithId } from './processes.js';
-import { threadWithId } from './scheduling.js';
+} from '../kernel/signals.ts';
+import type { Process, Thread } from '../kernel/tasks.ts';
+import { deadlineAfter } from '../kernel/time.ts';
+import { INIT_ID } from '../limits.ts';
+import { bytesOfSet } from '../memory.ts';
+import { allFlags, type Declarations, int, pointer, syscall, uint, unused } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
+import { isSelectedBy, processOfHandle, processWithId } from './processes.ts';
+import { threadWithId } from './scheduling.ts';
 
 /** The signals that the processor raises. */
 const FAULTS = [C.SIGILL, C.SIGTRAP, C.SIGBUS, C.SIGFPE, C.SIGSEGV];

@@ -1,19 +1,19 @@
 /** getsockopt(2) and setsockopt(2). `descriptions/socket-options.ts` declares what each option does. */
 
-import * as C from '../abi/constants.js';
-import { Ucred } from '../abi/structs.js';
-import { InetSocket } from '../descriptions/inet-socket.js';
-import type { Socket } from '../descriptions/socket.js';
-import { type SocketOption, socketOption } from '../descriptions/socket-options.js';
-import { StreamSocket } from '../descriptions/stream-socket.js';
-import { UnixSocket } from '../descriptions/unix-socket.js';
-import { E, reject } from '../errno.js';
-import type { Call } from '../kernel/tasks.js';
-import { durationAt, MICROSECONDS } from '../kernel/time.js';
-import { USER_ID } from '../limits.js';
-import { intIn, ints } from '../memory.js';
-import { type Declarations, int, pointer, syscall, uint } from './declaration.js';
-import { IP_PROTOCOLS, socketAt } from './sockets.js';
+import * as C from '../abi/constants.ts';
+import { Ucred } from '../abi/structs.ts';
+import { InetSocket } from '../descriptions/inet-socket.ts';
+import type { Socket } from '../descriptions/socket.ts';
+import { type SocketOption, socketOption } from '../descriptions/socket-options.ts';
+import { StreamSocket } from '../descriptions/stream-socket.ts';
+import { UnixSocket } from '../descriptions/unix-socket.ts';
+import { E, reject } from '../errno.ts';
+import type { Call } from '../kernel/tasks.ts';
+import { durationAt, MICROSECONDS } from '../kernel/time.ts';
+import { USER_ID } from '../limits.ts';
+import { intIn, ints } from '../memory.ts';
+import { type Declarations, int, pointer, syscall, uint } from './declaration.ts';
+import { IP_PROTOCOLS, socketAt } from './sockets.ts';
 
 const LONGEST_VALUE = 256;
 

@@ -1,20 +1,20 @@
 /** The calls that create, connect and shut down sockets. */
 
-import * as C from '../abi/constants.js';
-import { Sockaddr, SockaddrStorage } from '../abi/structs.js';
-import { DatagramSocket } from '../descriptions/datagram-socket.js';
-import { InetSocket } from '../descriptions/inet-socket.js';
-import { Netlink } from '../descriptions/netlink.js';
-import { Socket } from '../descriptions/socket.js';
-import { StreamSocket } from '../descriptions/stream-socket.js';
-import { UnixSocket } from '../descriptions/unix-socket.js';
-import { E, reject } from '../errno.js';
-import { NEVER } from '../kernel/scheduler.js';
-import type { Thread } from '../kernel/tasks.js';
-import { ints } from '../memory.js';
-import { allFlags, allValues, type Declarations, int, oneOf, pointer, syscall, uint } from './declaration.js';
-import { addDescriptor, addPair } from './descriptors.js';
-import { persist } from './transfers.js';
+import * as C from '../abi/constants.ts';
+import { Sockaddr, SockaddrStorage } from '../abi/structs.ts';
+import { DatagramSocket } from '../descriptions/datagram-socket.ts';
+import { InetSocket } from '../descriptions/inet-socket.ts';
+import { Netlink } from '../descriptions/netlink.ts';
+import { Socket } from '../descriptions/socket.ts';
+import { StreamSocket } from '../descriptions/stream-socket.ts';
+import { UnixSocket } from '../descriptions/unix-socket.ts';
+import { E, reject } from '../errno.ts';
+import { NEVER } from '../kernel/scheduler.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { ints } from '../memory.ts';
+import { allFlags, allValues, type Declarations, int, oneOf, pointer, syscall, uint } from './declaration.ts';
+import { addDescriptor, addPair } from './descriptors.ts';
+import { persist } from './transfers.ts';
 
 const DESCRIPTOR_FLAGS = C.SOCK_NONBLOCK | C.SOCK_CLOEXEC;
 

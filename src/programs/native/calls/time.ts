@@ -1,10 +1,10 @@
-import * as C from '../abi/constants.js';
-import { Itimerspec, Rusage, Sigevent, Timespec, Tms } from '../abi/structs.js';
-import { TimerDescription } from '../descriptions/notifications.js';
-import { E, reject } from '../errno.js';
-import { NEVER, type Timer } from '../kernel/scheduler.js';
-import { sendSignal } from '../kernel/signals.js';
-import type { Thread } from '../kernel/tasks.js';
+import * as C from '../abi/constants.ts';
+import { Itimerspec, Rusage, Sigevent, Timespec, Tms } from '../abi/structs.ts';
+import { TimerDescription } from '../descriptions/notifications.ts';
+import { E, reject } from '../errno.ts';
+import { NEVER, type Timer } from '../kernel/scheduler.ts';
+import { sendSignal } from '../kernel/signals.ts';
+import type { Thread } from '../kernel/tasks.ts';
 import {
   deadlineAfter,
   deadlineAt,
@@ -15,10 +15,10 @@ import {
   TIMER_SLACK_NS,
   timeOf,
   wallTimeOf,
-} from '../kernel/time.js';
-import { ints, longs } from '../memory.js';
-import { allFlags, allValues, anyOf, type Declarations, int, pointer, syscall, uint } from './declaration.js';
-import { addDescriptor } from './descriptors.js';
+} from '../kernel/time.ts';
+import { ints, longs } from '../memory.ts';
+import { allFlags, allValues, anyOf, type Declarations, int, pointer, syscall, uint } from './declaration.ts';
+import { addDescriptor } from './descriptors.ts';
 
 /** The key of a process's alarm among its timers. */
 const ALARM = -1;

@@ -1,20 +1,20 @@
 /** Reading and writing, for every kind of descriptor. */
 
-import type { Sync } from '../../os/fs/storage.js';
-import * as C from '../abi/constants.js';
-import { DatagramSocket } from '../descriptions/datagram-socket.js';
-import type { Description } from '../descriptions/description.js';
-import { Socket } from '../descriptions/socket.js';
-import { E, reject } from '../errno.js';
-import { mountOf } from '../files/mounts.js';
-import { DiskFile, FileDescription } from '../files/open-files.js';
-import { Device } from '../files/special-files.js';
-import { NEVER } from '../kernel/scheduler.js';
-import { sendSignal } from '../kernel/signals.js';
-import type { Thread } from '../kernel/tasks.js';
-import { hasAll, lengthOf, longs, type Vector } from '../memory.js';
-import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, unused } from './declaration.js';
-import { waitForSyncs } from './files.js';
+import type { Sync } from '../../os/fs/storage.ts';
+import * as C from '../abi/constants.ts';
+import { DatagramSocket } from '../descriptions/datagram-socket.ts';
+import type { Description } from '../descriptions/description.ts';
+import { Socket } from '../descriptions/socket.ts';
+import { E, reject } from '../errno.ts';
+import { mountOf } from '../files/mounts.ts';
+import { DiskFile, FileDescription } from '../files/open-files.ts';
+import { Device } from '../files/special-files.ts';
+import { NEVER } from '../kernel/scheduler.ts';
+import { sendSignal } from '../kernel/signals.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { hasAll, lengthOf, longs, type Vector } from '../memory.ts';
+import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, unused } from './declaration.ts';
+import { waitForSyncs } from './files.ts';
 
 /** How much sendfile and splice move in one call. */
 const COPY_BYTES = { toFile: 2 ** 20, toStream: 2 ** 16 };

@@ -1,10 +1,10 @@
-import { type Sockets, UdpSocket } from '../../os/net/sockets.js';
-import * as C from '../abi/constants.js';
-import { attempt, E, reject } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { InetSocket, receiveBuffer } from './inet-socket.js';
-import { bytesOfIp } from './netlink.js';
-import { END_OF_STREAM, familyOf, type Received } from './socket.js';
+import { type Sockets, UdpSocket } from '../../os/net/sockets.ts';
+import * as C from '../abi/constants.ts';
+import { attempt, E, reject } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { InetSocket, receiveBuffer } from './inet-socket.ts';
+import { bytesOfIp } from './netlink.ts';
+import { END_OF_STREAM, familyOf, type Received } from './socket.ts';
 
 /** The first byte of the addresses in 224.0.0.0/4. */
 const MULTICAST = { least: 224, most: 239 };

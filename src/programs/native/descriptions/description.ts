@@ -1,7 +1,7 @@
-import type { Description as Shared } from '../../os/descriptors.js';
-import * as C from '../abi/constants.js';
-import { E } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
+import type { Description as Shared } from '../../os/descriptors.ts';
+import * as C from '../abi/constants.ts';
+import { E } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
 
 /** Returns the events that poll or epoll reports. Errors and hang-ups need not be asked for. */
 export function reportedEvents(current: number, wanted: number): number {

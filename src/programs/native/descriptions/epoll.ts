@@ -1,9 +1,9 @@
-import * as C from '../abi/constants.js';
-import { writeInteger } from '../abi/struct.js';
-import { EpollEvent } from '../abi/structs.js';
-import type { Thread } from '../kernel/tasks.js';
-import { intIn } from '../memory.js';
-import { Description, reportedEvents } from './description.js';
+import * as C from '../abi/constants.ts';
+import { writeInteger } from '../abi/struct.ts';
+import { EpollEvent } from '../abi/structs.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { intIn } from '../memory.ts';
+import { Description, reportedEvents } from './description.ts';
 
 class Interest {
   readonly fd: number;

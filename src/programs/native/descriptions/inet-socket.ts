@@ -2,17 +2,17 @@
  * What TCP and UDP sockets share. A node is like a machine on which IPv6 is built in but disabled: an IPv6 socket
  * works with IPv4 peers, and there is no `::1`.
  */
-import { type Address, ANY_IP } from '../../os/net/names.js';
-import type { TcpSocket, UdpSocket } from '../../os/net/sockets.js';
-import * as C from '../abi/constants.js';
-import { be32, readInteger } from '../abi/struct.js';
-import { SockaddrIn, SockaddrIn6 } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { intIn, joined } from '../memory.js';
-import { bytesOfIp } from './netlink.js';
-import { familyOf, Socket } from './socket.js';
-import { initialValueOf, type OptionName } from './socket-options.js';
+import { type Address, ANY_IP } from '../../os/net/names.ts';
+import type { TcpSocket, UdpSocket } from '../../os/net/sockets.ts';
+import * as C from '../abi/constants.ts';
+import { be32, readInteger } from '../abi/struct.ts';
+import { SockaddrIn, SockaddrIn6 } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { intIn, joined } from '../memory.ts';
+import { bytesOfIp } from './netlink.ts';
+import { familyOf, Socket } from './socket.ts';
+import { initialValueOf, type OptionName } from './socket-options.ts';
 
 const buffer = new Uint8Array(2 ** 18);
 /** An IPv6 socket sees an IPv4 address after this prefix, as in `::ffff:10.0.0.1`. */

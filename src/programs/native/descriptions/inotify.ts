@@ -1,10 +1,10 @@
-import * as C from '../abi/constants.js';
-import { InotifyEvent } from '../abi/structs.js';
-import { E } from '../errno.js';
-import type { FileNode } from '../files/nodes.js';
-import { MOST_INOTIFY_EVENTS } from '../limits.js';
-import { aligned, bytesOf, joined } from '../memory.js';
-import { Description } from './description.js';
+import * as C from '../abi/constants.ts';
+import { InotifyEvent } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import type { FileNode } from '../files/nodes.ts';
+import { MOST_INOTIFY_EVENTS } from '../limits.ts';
+import { aligned, bytesOf, joined } from '../memory.ts';
+import { Description } from './description.ts';
 
 const OVERFLOW = InotifyEvent.encode({ wd: -1, mask: C.IN_Q_OVERFLOW });
 

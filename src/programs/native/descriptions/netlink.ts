@@ -1,10 +1,10 @@
-import { ipOf, LOOPBACK_IP } from '../../os/net/names.js';
-import * as C from '../abi/constants.js';
-import { Ifaddrmsg, Ifinfomsg, Nlmsghdr, Rtattr, SockaddrNl } from '../abi/structs.js';
-import { E } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { aligned, bytesOf, ints, joined } from '../memory.js';
-import { type Received, Socket } from './socket.js';
+import { ipOf, LOOPBACK_IP } from '../../os/net/names.ts';
+import * as C from '../abi/constants.ts';
+import { Ifaddrmsg, Ifinfomsg, Nlmsghdr, Rtattr, SockaddrNl } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { aligned, bytesOf, ints, joined } from '../memory.ts';
+import { type Received, Socket } from './socket.ts';
 
 export const ETHERNET_MTU = 9000;
 const PREFIX_LENGTH = 8;

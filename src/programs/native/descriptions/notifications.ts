@@ -1,14 +1,14 @@
 /** Descriptions that report events instead of carrying data: eventfd, timerfd, signalfd and pidfd. */
 
-import * as C from '../abi/constants.js';
-import { SignalfdSiginfo } from '../abi/structs.js';
-import { E } from '../errno.js';
-import { NEVER, type Scheduler, type Timer } from '../kernel/scheduler.js';
-import { pendingSet, takePending } from '../kernel/signals.js';
-import type { Process, Thread } from '../kernel/tasks.js';
-import { USER_ID } from '../limits.js';
-import { joined, LONG_BYTES, longs, viewOf } from '../memory.js';
-import { Description } from './description.js';
+import * as C from '../abi/constants.ts';
+import { SignalfdSiginfo } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import { NEVER, type Scheduler, type Timer } from '../kernel/scheduler.ts';
+import { pendingSet, takePending } from '../kernel/signals.ts';
+import type { Process, Thread } from '../kernel/tasks.ts';
+import { USER_ID } from '../limits.ts';
+import { joined, LONG_BYTES, longs, viewOf } from '../memory.ts';
+import { Description } from './description.ts';
 
 const LARGEST_COUNT = 0xffff_ffff_ffff_fffen;
 

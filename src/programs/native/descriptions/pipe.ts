@@ -1,8 +1,8 @@
-import { ByteQueue } from '../../os/net/byte-queue.js';
-import * as C from '../abi/constants.js';
-import { E } from '../errno.js';
-import { EMPTY } from '../memory.js';
-import { Description } from './description.js';
+import { ByteQueue } from '../../os/net/byte-queue.ts';
+import * as C from '../abi/constants.ts';
+import { E } from '../errno.ts';
+import { EMPTY } from '../memory.ts';
+import { Description } from './description.ts';
 
 /** A write of at most this size is never split. */
 const ATOMIC_BYTES = 4096;

@@ -1,10 +1,10 @@
 /** Declares what the simulator does with each socket option. */
 
-import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS } from '../../os/net/tcp-settings.js';
-import { CONSTANTS, type Constant } from '../abi/by-name.js';
-import * as C from '../abi/constants.js';
-import { Linger, Timespec } from '../abi/structs.js';
-import { EMPTY, ints } from '../memory.js';
+import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS } from '../../os/net/tcp-settings.ts';
+import { CONSTANTS, type Constant } from '../abi/by-name.ts';
+import * as C from '../abi/constants.ts';
+import { Linger, Timespec } from '../abi/structs.ts';
+import { EMPTY, ints } from '../memory.ts';
 
 export type OptionName = Constant & `${'SO' | 'TCP' | 'UDP' | 'IP' | 'IPV6' | 'MCAST' | 'NETLINK'}_${string}`;
 

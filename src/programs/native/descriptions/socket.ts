@@ -1,10 +1,10 @@
-import * as C from '../abi/constants.js';
-import { readInteger } from '../abi/struct.js';
-import { Sockaddr } from '../abi/structs.js';
-import { E } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { EMPTY } from '../memory.js';
-import { Description } from './description.js';
+import * as C from '../abi/constants.ts';
+import { readInteger } from '../abi/struct.ts';
+import { Sockaddr } from '../abi/structs.ts';
+import { E } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { EMPTY } from '../memory.ts';
+import { Description } from './description.ts';
 
 export function familyOf(address: Uint8Array): number {
   return readInteger(address, Sockaddr.fields.sa_family);

@@ -1,14 +1,14 @@
 /** A TCP socket. Its results after a refusal, a reset or a shutdown are compared with Linux's by generated sequences. */
-import { type Sockets, TcpSocket } from '../../os/net/sockets.js';
-import { DATA_RETRIES, WINDOW_SEGMENTS } from '../../os/net/tcp-settings.js';
-import * as C from '../abi/constants.js';
-import { Linger, TcpInfo } from '../abi/structs.js';
-import { attempt, E } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
-import { EMPTY } from '../memory.js';
-import { InetSocket, receiveBuffer } from './inet-socket.js';
-import { ETHERNET_MTU } from './netlink.js';
-import { END_OF_STREAM, familyOf, type Received, type Socket } from './socket.js';
+import { type Sockets, TcpSocket } from '../../os/net/sockets.ts';
+import { DATA_RETRIES, WINDOW_SEGMENTS } from '../../os/net/tcp-settings.ts';
+import * as C from '../abi/constants.ts';
+import { Linger, TcpInfo } from '../abi/structs.ts';
+import { attempt, E } from '../errno.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { EMPTY } from '../memory.ts';
+import { InetSocket, receiveBuffer } from './inet-socket.ts';
+import { ETHERNET_MTU } from './netlink.ts';
+import { END_OF_STREAM, familyOf, type Received, type Socket } from './socket.ts';
 
 export class StreamSocket extends InetSocket<TcpSocket> {
   /**

@@ -1,13 +1,13 @@
-import { textOf } from '../../os/data.js';
-import { release, retain } from '../../os/descriptors.js';
-import * as C from '../abi/constants.js';
-import { E, reject } from '../errno.js';
-import type { Kernel } from '../kernel/kernel.js';
-import type { Thread } from '../kernel/tasks.js';
-import { bytesOf, EMPTY, joined } from '../memory.js';
-import type { Description } from './description.js';
-import { END_OF_STREAM, familyOf, type Received, Socket } from './socket.js';
-import { BUFFER_BYTES } from './socket-options.js';
+import { textOf } from '../../os/data.ts';
+import { release, retain } from '../../os/descriptors.ts';
+import * as C from '../abi/constants.ts';
+import { E, reject } from '../errno.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Thread } from '../kernel/tasks.ts';
+import { bytesOf, EMPTY, joined } from '../memory.ts';
+import type { Description } from './description.ts';
+import { END_OF_STREAM, familyOf, type Received, Socket } from './socket.ts';
+import { BUFFER_BYTES } from './socket-options.ts';
 
 /** The offset of `sun_path` in a `sockaddr_un`, and its size. */
 const PATH = { offset: 2, size: 108 };

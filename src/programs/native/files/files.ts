@@ -1,19 +1,19 @@
-import { FileSystem } from '../../os/fs/file-system.js';
-import type { Directory, Inode } from '../../os/fs/inodes.js';
-import * as C from '../abi/constants.js';
-import type { Description } from '../descriptions/description.js';
-import { Pipe, PipeEnd } from '../descriptions/pipe.js';
-import { E, reject } from '../errno.js';
-import type { Kernel } from '../kernel/kernel.js';
-import type { Caller } from '../kernel/tasks.js';
-import { hasAll } from '../memory.js';
-import { Misses } from './misses.js';
-import { childPath, type FileNode, typeOf } from './nodes.js';
-import { DiskFile, PathFile, VirtualFile } from './open-files.js';
-import { type Intent, type Place, resolve } from './paths.js';
-import { canBeCopied, copyTree, privateCopyOf } from './private-copies.js';
-import { isGap } from './special-files.js';
-import { Watches } from './watches.js';
+import { FileSystem } from '../../os/fs/file-system.ts';
+import type { Directory, Inode } from '../../os/fs/inodes.ts';
+import * as C from '../abi/constants.ts';
+import type { Description } from '../descriptions/description.ts';
+import { Pipe, PipeEnd } from '../descriptions/pipe.ts';
+import { E, reject } from '../errno.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Caller } from '../kernel/tasks.ts';
+import { hasAll } from '../memory.ts';
+import { Misses } from './misses.ts';
+import { childPath, type FileNode, typeOf } from './nodes.ts';
+import { DiskFile, PathFile, VirtualFile } from './open-files.ts';
+import { type Intent, type Place, resolve } from './paths.ts';
+import { canBeCopied, copyTree, privateCopyOf } from './private-copies.ts';
+import { isGap } from './special-files.ts';
+import { Watches } from './watches.ts';
 
 /** A name in a directory that programs can change. */
 export interface OwnPlace extends Place {

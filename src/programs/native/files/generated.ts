@@ -1,7 +1,7 @@
 /** Constructors for the files that the kernel generates. */
 
-import * as C from '../abi/constants.js';
-import type { FileNode, VirtualNode } from './nodes.js';
+import * as C from '../abi/constants.ts';
+import type { FileNode, VirtualNode } from './nodes.ts';
 
 export function textNode(path: string, content: () => string): VirtualNode {
   // As on Linux, the files in /proc have no size.

@@ -1,4 +1,4 @@
-import type { FileNode } from './nodes.js';
+import type { FileNode } from './nodes.ts';
 
 export interface Lock {
   readonly node: FileNode;

@@ -3,11 +3,11 @@
  * to the mirror at once. Stores to the mirror are copied to the file whenever anything could observe them.
  */
 
-import type { FileImage } from '../../os/fs/image.js';
-import { type Inode, imageOf, type Mapping, type RegularFile } from '../../os/fs/inodes.js';
-import type { Kernel } from '../kernel/kernel.js';
-import { NEVER, type Timer } from '../kernel/scheduler.js';
-import type { MemoryFiles } from '../tracer.js';
+import type { FileImage } from '../../os/fs/image.ts';
+import { type Inode, imageOf, type Mapping, type RegularFile } from '../../os/fs/inodes.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { NEVER, type Timer } from '../kernel/scheduler.ts';
+import type { MemoryFiles } from '../tracer.ts';
 
 const PAGE = 4096;
 const CHUNK = 2 ** 20;

@@ -1,5 +1,5 @@
-import type { Process } from '../kernel/tasks.js';
-import type { Software } from '../tracer.js';
+import type { Process } from '../kernel/tasks.ts';
+import type { Software } from '../tracer.ts';
 
 const PATHS_KEPT = 3;
 /** Antithesis's SDKs look for this library when they are loaded. */

@@ -1,7 +1,7 @@
 /** The file systems of a node. Stores look at a file's device and type to decide whether it needs a sync at all. */
 
-import * as C from '../abi/constants.js';
-import type { FileNode } from './nodes.js';
+import * as C from '../abi/constants.ts';
+import type { FileNode } from './nodes.ts';
 
 export interface Mount {
   readonly path: string;

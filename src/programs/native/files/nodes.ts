@@ -1,9 +1,9 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { Inode } from '../../os/fs/inodes.js';
-import * as C from '../abi/constants.js';
-import type { Description } from '../descriptions/description.js';
-import { USER_ID } from '../limits.js';
-import { ANONYMOUS_DEVICE, mountOf, SOFTWARE_DEVICE } from './mounts.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { Inode } from '../../os/fs/inodes.ts';
+import * as C from '../abi/constants.ts';
+import type { Description } from '../descriptions/description.ts';
+import { USER_ID } from '../limits.ts';
+import { ANONYMOUS_DEVICE, mountOf, SOFTWARE_DEVICE } from './mounts.ts';
 
 /** A file that is not on the node's disk: installed software, a device, or a file that the kernel generates. */
 export interface VirtualNode {

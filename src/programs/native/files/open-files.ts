@@ -1,14 +1,14 @@
-import { prefixOf } from '../../os/data.js';
-import type { Inode } from '../../os/fs/inodes.js';
-import type { OpenFile } from '../../os/fs/open-file.js';
-import * as C from '../abi/constants.js';
-import { Description } from '../descriptions/description.js';
-import { E, reject } from '../errno.js';
-import type { Kernel } from '../kernel/kernel.js';
-import { sendSignal } from '../kernel/signals.js';
-import { bytesOf } from '../memory.js';
-import { type FileNode, modeOf, statusOf, typeOf, type VirtualNode } from './nodes.js';
-import type { Place } from './paths.js';
+import { prefixOf } from '../../os/data.ts';
+import type { Inode } from '../../os/fs/inodes.ts';
+import type { OpenFile } from '../../os/fs/open-file.ts';
+import * as C from '../abi/constants.ts';
+import { Description } from '../descriptions/description.ts';
+import { E, reject } from '../errno.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { sendSignal } from '../kernel/signals.ts';
+import { bytesOf } from '../memory.ts';
+import { type FileNode, modeOf, statusOf, typeOf, type VirtualNode } from './nodes.ts';
+import type { Place } from './paths.ts';
 
 /** An open file or directory. */
 export abstract class FileDescription extends Description {

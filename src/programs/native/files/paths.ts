@@ -3,14 +3,14 @@
  * the installed software. In the working directory, the scenario's own files come last.
  */
 
-import { hashOf } from '../../../core/sim/hash.js';
-import { WORKING_DIRECTORY } from '../../os/fs/image.js';
-import * as C from '../abi/constants.js';
-import { E, reject } from '../errno.js';
-import type { Caller } from '../kernel/tasks.js';
-import { childPath, type FileNode, typeOf, type VirtualNode } from './nodes.js';
-import { privateCopyOf } from './private-copies.js';
-import { specialFile } from './special-files.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import { WORKING_DIRECTORY } from '../../os/fs/image.ts';
+import * as C from '../abi/constants.ts';
+import { E, reject } from '../errno.ts';
+import type { Caller } from '../kernel/tasks.ts';
+import { childPath, type FileNode, typeOf, type VirtualNode } from './nodes.ts';
+import { privateCopyOf } from './private-copies.ts';
+import { specialFile } from './special-files.ts';
 
 export const HOME = `/${WORKING_DIRECTORY}`;
 const [MOST_LINKS, LONGEST_NAME, LONGEST_PATH] = [40, 255, 4095];

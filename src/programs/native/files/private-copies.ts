@@ -2,12 +2,12 @@
  * Lets programs change the files below the scenario's directory, as overlayfs does: the first change copies a file to
  * the node's disk. A copied directory still shows the real files in it that have not been copied.
  */
-import { directoryImage, fileImage, type Image } from '../../os/fs/image.js';
-import type { Directory, Inode } from '../../os/fs/inodes.js';
-import * as C from '../abi/constants.js';
-import type { Caller } from '../kernel/tasks.js';
-import type { InstalledEntry, Software } from '../tracer.js';
-import { childPath, type FileNode } from './nodes.js';
+import { directoryImage, fileImage, type Image } from '../../os/fs/image.ts';
+import type { Directory, Inode } from '../../os/fs/inodes.ts';
+import * as C from '../abi/constants.ts';
+import type { Caller } from '../kernel/tasks.ts';
+import type { InstalledEntry, Software } from '../tracer.ts';
+import { childPath, type FileNode } from './nodes.ts';
 
 const PERMISSIONS = 0o777;
 

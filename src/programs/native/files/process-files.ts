@@ -1,14 +1,14 @@
 /** The directories /proc/PID and /proc/PID/task/TID. */
 
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import * as C from '../abi/constants.js';
-import { Socket } from '../descriptions/socket.js';
-import type { Caller, Process, Thread } from '../kernel/tasks.js';
-import { INIT_ID, USER_ID } from '../limits.js';
-import { directoryNode, linkNode, textNode } from './generated.js';
-import { DISK_MOUNT, MOUNTS } from './mounts.js';
-import type { VirtualNode } from './nodes.js';
-import { FileDescription } from './open-files.js';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import * as C from '../abi/constants.ts';
+import { Socket } from '../descriptions/socket.ts';
+import type { Caller, Process, Thread } from '../kernel/tasks.ts';
+import { INIT_ID, USER_ID } from '../limits.ts';
+import { directoryNode, linkNode, textNode } from './generated.ts';
+import { DISK_MOUNT, MOUNTS } from './mounts.ts';
+import type { VirtualNode } from './nodes.ts';
+import { FileDescription } from './open-files.ts';
 
 /** The real use of memory is not repeatable, so every process reports the same. */
 export const RESIDENT_PAGES = 8192;

@@ -1,7 +1,7 @@
-import { assert } from '../../../core/base/assert.js';
-import { type Description, release, retain } from '../../os/descriptors.js';
-import { PAGE_BYTES } from '../../os/fs/image.js';
-import type { RegularFile } from '../../os/fs/inodes.js';
+import { assert } from '../../../core/base/assert.ts';
+import { type Description, release, retain } from '../../os/descriptors.ts';
+import { PAGE_BYTES } from '../../os/fs/image.ts';
+import type { RegularFile } from '../../os/fs/inodes.ts';
 
 /** What a shared mapping refers to. */
 export interface SharedMemory {

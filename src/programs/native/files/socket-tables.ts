@@ -1,12 +1,12 @@
 /** /proc/net/tcp and its relatives, from which `ss` and `netstat` list sockets; see proc(5). */
 
-import { type Address, ANY_IP } from '../../os/net/names.js';
-import * as C from '../abi/constants.js';
-import { bytesOfIpv6, InetSocket } from '../descriptions/inet-socket.js';
-import { bytesOfIp } from '../descriptions/netlink.js';
-import type { Caller } from '../kernel/tasks.js';
-import { USER_ID } from '../limits.js';
-import { INT_BYTES, intIn } from '../memory.js';
+import { type Address, ANY_IP } from '../../os/net/names.ts';
+import * as C from '../abi/constants.ts';
+import { bytesOfIpv6, InetSocket } from '../descriptions/inet-socket.ts';
+import { bytesOfIp } from '../descriptions/netlink.ts';
+import type { Caller } from '../kernel/tasks.ts';
+import { USER_ID } from '../limits.ts';
+import { INT_BYTES, intIn } from '../memory.ts';
 
 const HEADING = '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode';
 const NO_TIMER = '00:00000000 00000000';

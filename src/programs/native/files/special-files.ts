@@ -1,10 +1,10 @@
 /** The devices, and the files of /etc, /proc and /sys that describe the node. */
 
-import * as C from '../abi/constants.js';
-import { Description } from '../descriptions/description.js';
-import { E } from '../errno.js';
-import type { Caller } from '../kernel/tasks.js';
-import { BOOT_NS } from '../kernel/time.js';
+import * as C from '../abi/constants.ts';
+import { Description } from '../descriptions/description.ts';
+import { E } from '../errno.ts';
+import type { Caller } from '../kernel/tasks.ts';
+import { BOOT_NS } from '../kernel/time.ts';
 import {
   LAST_CAPABILITY,
   LIMITS,
@@ -12,12 +12,12 @@ import {
   MOST_INOTIFY_EVENTS,
   REPORTED_MEMORY_BYTES,
   USER_ID,
-} from '../limits.js';
-import { EMPTY } from '../memory.js';
-import { directoryNode, linkNode, textNode } from './generated.js';
-import type { VirtualNode } from './nodes.js';
-import { processFile } from './process-files.js';
-import { socketTable } from './socket-tables.js';
+} from '../limits.ts';
+import { EMPTY } from '../memory.ts';
+import { directoryNode, linkNode, textNode } from './generated.ts';
+import type { VirtualNode } from './nodes.ts';
+import { processFile } from './process-files.ts';
+import { socketTable } from './socket-tables.ts';
 
 export const KERNEL_RELEASE = '6.1.0';
 

@@ -1,10 +1,10 @@
 /** Turns changes to files into inotify events, in the order in which Linux reports them. */
 
-import * as C from '../abi/constants.js';
-import { Inotify } from '../descriptions/inotify.js';
-import type { Kernel } from '../kernel/kernel.js';
-import type { FileNode } from './nodes.js';
-import type { Place } from './paths.js';
+import * as C from '../abi/constants.ts';
+import { Inotify } from '../descriptions/inotify.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { FileNode } from './nodes.ts';
+import type { Place } from './paths.ts';
 
 /** An open file. Its place is the name under which it was opened, which follows renames. */
 export interface NameHolder {

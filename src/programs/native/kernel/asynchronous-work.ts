@@ -1,9 +1,9 @@
 /** The work that the kernel does for a process after the call that requested it has returned. */
 
-import { drawOne } from '../../../core/sim/random/random.js';
-import type { FileNode } from '../files/nodes.js';
-import type { Kernel } from './kernel.js';
-import { NEVER, type Timer } from './scheduler.js';
+import { drawOne } from '../../../core/sim/random/random.ts';
+import type { FileNode } from '../files/nodes.ts';
+import type { Kernel } from './kernel.ts';
+import { NEVER, type Timer } from './scheduler.ts';
 
 /** A step takes between one of these times and twice that time. */
 const STEP_NS = [5, 10, 20, 40, 80].map((us) => 1000 * us);

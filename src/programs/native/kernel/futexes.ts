@@ -1,10 +1,10 @@
-import { assert } from '../../../core/base/assert.js';
-import * as C from '../abi/constants.js';
-import { RobustListHead } from '../abi/structs.js';
-import { attempt } from '../errno.js';
-import { ints } from '../memory.js';
-import type { Scheduler, Wait } from './scheduler.js';
-import type { Thread } from './tasks.js';
+import { assert } from '../../../core/base/assert.ts';
+import * as C from '../abi/constants.ts';
+import { RobustListHead } from '../abi/structs.ts';
+import { attempt } from '../errno.ts';
+import { ints } from '../memory.ts';
+import type { Scheduler, Wait } from './scheduler.ts';
+import type { Thread } from './tasks.ts';
 
 /** The bits with which a wait or a wake matches every other. */
 export const ANY_WAITER = C.FUTEX_BITSET_MATCH_ANY | 0;

@@ -5,7 +5,7 @@
  * code 0. A run cannot fail while a refusal is open. A refusal does not open if the same command went on to serve
  * after it, before the node restarted.
  */
-import type { Process } from './tasks.js';
+import type { Process } from './tasks.ts';
 
 const MISSING_PATHS_KEPT = 5;
 

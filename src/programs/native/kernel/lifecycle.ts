@@ -1,13 +1,13 @@
 /** The end of threads and processes. */
 
-import { assert } from '../../../core/base/assert.js';
-import * as C from '../abi/constants.js';
-import { CONTINUED, exitCodeOf, fatalSignalOf, isStop } from '../abi/wait-status.js';
-import { attempt } from '../errno.js';
-import { ints } from '../memory.js';
-import { NEVER } from './scheduler.js';
-import type { Signal } from './signals.js';
-import type { Process, Thread } from './tasks.js';
+import { assert } from '../../../core/base/assert.ts';
+import * as C from '../abi/constants.ts';
+import { CONTINUED, exitCodeOf, fatalSignalOf, isStop } from '../abi/wait-status.ts';
+import { attempt } from '../errno.ts';
+import { ints } from '../memory.ts';
+import { NEVER } from './scheduler.ts';
+import type { Signal } from './signals.ts';
+import type { Process, Thread } from './tasks.ts';
 
 /** Returns the C.SIGCHLD that describes a wait status. */
 export function childSignal({ id }: Process, status: number): Signal {

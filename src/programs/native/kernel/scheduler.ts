@@ -3,13 +3,13 @@
  * it polls the clock, or in a busy loop.
  */
 
-import { assert } from '../../../core/base/assert.js';
-import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.js';
-import { release, retain } from '../../os/descriptors.js';
-import type { Description } from '../descriptions/description.js';
-import { attempt } from '../errno.js';
-import type { SharedClock } from '../tracer.js';
-import type { Thread } from './tasks.js';
+import { assert } from '../../../core/base/assert.ts';
+import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.ts';
+import { release, retain } from '../../os/descriptors.ts';
+import type { Description } from '../descriptions/description.ts';
+import { attempt } from '../errno.ts';
+import type { SharedClock } from '../tracer.ts';
+import type { Thread } from './tasks.ts';
 
 export const NEVER = Number.POSITIVE_INFINITY;
 /** The result of a call that has suspended or ended its thread. */

@@ -1,9 +1,9 @@
 /** System V shared memory. A segment belongs to the boot: it outlives all processes, but not a crash. */
-import * as C from '../abi/constants.js';
-import { E, reject } from '../errno.js';
-import { chunksOf } from '../files/mappings.js';
-import { wholePages } from '../files/shared-ranges.js';
-import type { MemoryFiles } from '../tracer.js';
+import * as C from '../abi/constants.ts';
+import { E, reject } from '../errno.ts';
+import { chunksOf } from '../files/mappings.ts';
+import { wholePages } from '../files/shared-ranges.ts';
+import type { MemoryFiles } from '../tracer.ts';
 
 export interface Segment {
   readonly id: number;

@@ -1,12 +1,12 @@
 /** Generates signals and decides which thread handles them. Linux only builds the stack frame of a handler. */
 
-import * as C from '../abi/constants.js';
-import { Siginfo } from '../abi/structs.js';
-import { CONTINUED, stoppedBy } from '../abi/wait-status.js';
-import { E } from '../errno.js';
-import { USER_ID } from '../limits.js';
-import { endProcess, tellParent } from './lifecycle.js';
-import type { Process, Thread } from './tasks.js';
+import * as C from '../abi/constants.ts';
+import { Siginfo } from '../abi/structs.ts';
+import { CONTINUED, stoppedBy } from '../abi/wait-status.ts';
+import { E } from '../errno.ts';
+import { USER_ID } from '../limits.ts';
+import { endProcess, tellParent } from './lifecycle.ts';
+import type { Process, Thread } from './tasks.ts';
 
 const IGNORED_BY_DEFAULT = new Set([C.SIGCHLD, C.SIGCONT, C.SIGURG, C.SIGWINCH]);
 const STOPS = new Set([C.SIGSTOP, C.SIGTSTP, C.SIGTTIN, C.SIGTTOU]);

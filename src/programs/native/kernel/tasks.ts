@@ -1,14 +1,14 @@
-import { DescriptorTable } from '../../os/descriptors.js';
-import * as C from '../abi/constants.js';
-import type { Description } from '../descriptions/description.js';
-import type { FileNode } from '../files/nodes.js';
-import { LIMITS } from '../limits.js';
-import { Memory } from '../memory.js';
-import type { Delivery, TracedThread } from '../tracer.js';
-import { AsynchronousWork } from './asynchronous-work.js';
-import type { Kernel } from './kernel.js';
-import type { Timer, Wait } from './scheduler.js';
-import type { Action, Signal } from './signals.js';
+import { DescriptorTable } from '../../os/descriptors.ts';
+import * as C from '../abi/constants.ts';
+import type { Description } from '../descriptions/description.ts';
+import type { FileNode } from '../files/nodes.ts';
+import { LIMITS } from '../limits.ts';
+import { Memory } from '../memory.ts';
+import type { Delivery, TracedThread } from '../tracer.ts';
+import { AsynchronousWork } from './asynchronous-work.ts';
+import type { Kernel } from './kernel.ts';
+import type { Timer, Wait } from './scheduler.ts';
+import type { Action, Signal } from './signals.ts';
 
 /** Handles a system call. It returns the call's result, or `BLOCKED`. */
 export type Call = (thread: Thread, a: number, b: number, c: number, d: number, e: number, f: number) => number;

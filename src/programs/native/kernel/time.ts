@@ -1,12 +1,12 @@
 /** Conversions between the structures of Linux and the node's monotonic clock, which counts nanoseconds. */
 
-import * as C from '../abi/constants.js';
-import { Timespec } from '../abi/structs.js';
-import { E, reject } from '../errno.js';
-import { int64, longs } from '../memory.js';
-import type { SharedClock } from '../tracer.js';
-import { DISTANT_NS, NEVER } from './scheduler.js';
-import type { Thread } from './tasks.js';
+import * as C from '../abi/constants.ts';
+import { Timespec } from '../abi/structs.ts';
+import { E, reject } from '../errno.ts';
+import { int64, longs } from '../memory.ts';
+import type { SharedClock } from '../tracer.ts';
+import { DISTANT_NS, NEVER } from './scheduler.ts';
+import type { Thread } from './tasks.ts';
 
 /** The monotonic clock after each boot. Some runtimes treat a time of zero as missing. */
 export const BOOT_NS = 1000e9;

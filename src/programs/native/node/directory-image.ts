@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DirectoryImage, fileImage, type Image } from '../../os/fs/image.js';
+import { type DirectoryImage, fileImage, type Image } from '../../os/fs/image.ts';
 
 /** Reads a real directory that a scenario installs on its nodes. Sockets and devices are left out. */
 export function readDirectoryImage(root: string): { readonly image: DirectoryImage; readonly digest: string } {

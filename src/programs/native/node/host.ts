@@ -1,9 +1,9 @@
 /** The entry point of the native host. It is imported only when a scenario names a native program. */
 
-import type { ServerProgram } from '../../servers/guest.js';
-import { nativeServer } from '../native-guest.js';
-import type { Software } from '../tracer.js';
-import { type Feature, FeatureRefused, Supervisor } from './tracing/supervisor.js';
+import type { ServerProgram } from '../../servers/guest.ts';
+import { nativeServer } from '../native-guest.ts';
+import type { Software } from '../tracer.ts';
+import { type Feature, FeatureRefused, Supervisor } from './tracing/supervisor.ts';
 
 const IN_A_CONTAINER = 'In a container, use a seccomp profile that allows it';
 const REFUSALS: Readonly<Record<Feature, string>> = {

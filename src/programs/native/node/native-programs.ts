@@ -1,7 +1,7 @@
 /** Finds the native programs that scenarios name, without loading the native host. */
 import { accessSync, closeSync, constants, openSync, readSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { allSearchDirectories, InstalledSoftware, searchDirectories } from './installed-software.js';
+import { allSearchDirectories, InstalledSoftware, searchDirectories } from './installed-software.ts';
 
 /** Whether a file is an ELF executable or a script with `#!`. */
 export function isProgram(path: string): boolean {

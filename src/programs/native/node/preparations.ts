@@ -4,13 +4,13 @@
  */
 import { release } from 'node:os';
 import { deserialize, serialize } from 'node:v8';
-import { printable } from '../../../core/base/text/display.js';
-import { buildIdentity } from '../../../io/build-identity.js';
-import { readCached, writeCached } from '../../../io/cache.js';
-import { userCode } from '../../../io/load-settings.js';
-import { type DirectoryImage, type Image, PAGE_BYTES } from '../../os/fs/image.js';
-import type { Prepared } from '../../servers/preparation.js';
-import { type InstalledSoftware, type Observations, processorModel } from './installed-software.js';
+import { printable } from '../../../core/base/text/display.ts';
+import { buildIdentity } from '../../../io/build-identity.ts';
+import { readCached, writeCached } from '../../../io/cache.ts';
+import { userCode } from '../../../io/load-settings.ts';
+import { type DirectoryImage, type Image, PAGE_BYTES } from '../../os/fs/image.ts';
+import type { Prepared } from '../../servers/preparation.ts';
+import { type InstalledSoftware, type Observations, processorModel } from './installed-software.ts';
 
 const [FIRST_NOTICE_SECONDS, NOTICE_EVERY_SECONDS] = [5, 30];
 const COMMAND_SHOWN = 60;

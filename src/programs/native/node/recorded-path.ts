@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { hashOf } from '../../../io/build-identity.js';
-import { withHome, withoutHome } from '../../../io/home.js';
-import type { NativeRecord } from '../../shared/binaries.js';
+import { hashOf } from '../../../io/build-identity.ts';
+import { withHome, withoutHome } from '../../../io/home.ts';
+import type { NativeRecord } from '../../shared/binaries.ts';
 
 /** Programs see the project and what splitbrain has built at these paths on every machine. */
 const PORTABLE = /^\/(project|built)\//;

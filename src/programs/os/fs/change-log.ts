@@ -1,12 +1,12 @@
-import { FILES, type FileRecord } from '../../../core/sim/disk/file-record.js';
-import type { DiskDevice } from '../../../core/sim/disk/file-store.js';
-import type { StoredHandle } from '../../../core/sim/disk/journal.js';
-import { drawIndex } from '../../../core/sim/random/random.js';
-import { LimitExceeded } from '../errno.js';
-import type { Step, Unsynced } from './durability.js';
-import type { ByteRange } from './file-crash.js';
-import type { Inode, Restore } from './inodes.js';
-import { FILE_LIMITS } from './limits.js';
+import { FILES, type FileRecord } from '../../../core/sim/disk/file-record.ts';
+import type { DiskDevice } from '../../../core/sim/disk/file-store.ts';
+import type { StoredHandle } from '../../../core/sim/disk/journal.ts';
+import { drawIndex } from '../../../core/sim/random/random.ts';
+import { LimitExceeded } from '../errno.ts';
+import type { Step, Unsynced } from './durability.ts';
+import type { ByteRange } from './file-crash.ts';
+import type { Inode, Restore } from './inodes.ts';
+import { FILE_LIMITS } from './limits.ts';
 
 const WRITEBACK_INTERVAL_US = 1_000_000;
 

@@ -1,9 +1,9 @@
-import type { Corruption, DiskDamage } from '../../../core/sim/disk/disk-health.js';
-import { matchesPath } from '../../../core/sim/disk/path-pattern.js';
-import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
-import type { ChangeLog } from './change-log.js';
-import type { ByteRange } from './file-crash.js';
-import type { RegularFile } from './inodes.js';
+import type { Corruption, DiskDamage } from '../../../core/sim/disk/disk-health.ts';
+import { matchesPath } from '../../../core/sim/disk/path-pattern.ts';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.ts';
+import type { ChangeLog } from './change-log.ts';
+import type { ByteRange } from './file-crash.ts';
+import type { RegularFile } from './inodes.ts';
 
 /** The last write to each file, oldest first. */
 export type LastWrites = Map<RegularFile, ByteRange>;

@@ -1,8 +1,8 @@
 /** Counts the space of the files that a node has changed. Names, and files that it only reads, take none. */
-import { assert } from '../../../core/base/assert.js';
-import { LimitExceeded } from '../errno.js';
-import type { Inode, RegularFile } from './inodes.js';
-import { FILE_LIMITS } from './limits.js';
+import { assert } from '../../../core/base/assert.ts';
+import { LimitExceeded } from '../errno.ts';
+import type { Inode, RegularFile } from './inodes.ts';
+import { FILE_LIMITS } from './limits.ts';
 
 /** What a disk without a size reports. Many servers refuse to work on a disk that looks small or nearly full. */
 const ROOMY = { totalBytes: 256 * 2 ** 30, freeBytes: 192 * 2 ** 30 };

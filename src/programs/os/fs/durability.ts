@@ -3,13 +3,13 @@
  * needed to undo it, so a crash costs time in proportion to these changes only.
  */
 
-import { assert } from '../../../core/base/assert.js';
-import type { FilePart } from '../../../core/sim/disk/file-record.js';
-import type { UndoneChange } from '../../../core/sim/disk/file-store.js';
-import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
-import { FailedPages } from './failed-pages.js';
-import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.js';
-import type { Directory, Inode, RegularFile, Restore } from './inodes.js';
+import { assert } from '../../../core/base/assert.ts';
+import type { FilePart } from '../../../core/sim/disk/file-record.ts';
+import type { UndoneChange } from '../../../core/sim/disk/file-store.ts';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.ts';
+import { FailedPages } from './failed-pages.ts';
+import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.ts';
+import type { Directory, Inode, RegularFile, Restore } from './inodes.ts';
 
 /**
  * The rules of the file system.

@@ -2,9 +2,9 @@
  * After a failed sync, Linux marks the pages clean although the disk does not have them. Reads still find the new data,
  * and the next sync succeeds, but a page reaches the disk only if the program changes it again.
  */
-import type { DataChange } from './file-crash.js';
-import { PAGE_BYTES } from './image.js';
-import type { RegularFile, Restore } from './inodes.js';
+import type { DataChange } from './file-crash.ts';
+import { PAGE_BYTES } from './image.ts';
+import type { RegularFile, Restore } from './inodes.ts';
 
 export class FailedPages {
   /** What the disk has instead of each such page, by file and offset. */

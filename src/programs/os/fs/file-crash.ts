@@ -3,11 +3,11 @@
  * block independently gets one of the contents that it has had.
  */
 
-import { assert } from '../../../core/base/assert.js';
-import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
-import type { Step, Transaction } from './durability.js';
-import { PAGE_BYTES } from './image.js';
-import type { RegularFile } from './inodes.js';
+import { assert } from '../../../core/base/assert.ts';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.ts';
+import type { Step, Transaction } from './durability.ts';
+import { PAGE_BYTES } from './image.ts';
+import type { RegularFile } from './inodes.ts';
 
 const SECTOR_BYTES = 512;
 

@@ -1,9 +1,9 @@
-import { endErrors, type FileFault } from '../../../core/sim/disk/disk-health.js';
-import type { DiskDevice } from '../../../core/sim/disk/file-store.js';
-import { matchesPath } from '../../../core/sim/disk/path-pattern.js';
-import { fail } from '../errno.js';
-import type { ChangeLog } from './change-log.js';
-import type { Inode, RegularFile } from './inodes.js';
+import { endErrors, type FileFault } from '../../../core/sim/disk/disk-health.ts';
+import type { DiskDevice } from '../../../core/sim/disk/file-store.ts';
+import { matchesPath } from '../../../core/sim/disk/path-pattern.ts';
+import { fail } from '../errno.ts';
+import type { ChangeLog } from './change-log.ts';
+import type { Inode, RegularFile } from './inodes.ts';
 
 /** Makes the calls of programs fail while a `disk` fault with an `error` is active. */
 export class FileErrors {

@@ -1,8 +1,8 @@
-import { fail } from '../errno.js';
-import { directoryImage, fileImage, type Image, type SpecialImage } from './image.js';
-import { type Directory, type Inode, type SpecialFile, USER_ID } from './inodes.js';
-import { OpenFile, type OpenMode } from './open-file.js';
-import type { Storage } from './storage.js';
+import { fail } from '../errno.ts';
+import { directoryImage, fileImage, type Image, type SpecialImage } from './image.ts';
+import { type Directory, type Inode, type SpecialFile, USER_ID } from './inodes.ts';
+import { OpenFile, type OpenMode } from './open-file.ts';
+import type { Storage } from './storage.ts';
 
 /** A resolved path. */
 export interface Place {

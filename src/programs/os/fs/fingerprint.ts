@@ -1,7 +1,7 @@
-import { hashText } from '../../../core/sim/hash.js';
-import { textOf } from '../data.js';
-import { PAGE_BYTES } from './image.js';
-import type { Directory, Inode, RegularFile } from './inodes.js';
+import { hashText } from '../../../core/sim/hash.ts';
+import { textOf } from '../data.ts';
+import { PAGE_BYTES } from './image.ts';
+import type { Directory, Inode, RegularFile } from './inodes.ts';
 
 const ZERO_PAGE = new Uint8Array(PAGE_BYTES);
 

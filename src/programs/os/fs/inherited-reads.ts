@@ -1,4 +1,4 @@
-import type { RegularFile } from './inodes.js';
+import type { RegularFile } from './inodes.ts';
 
 /** Tracks how much a restarted program can have seen of the contents that its predecessor left in each file. */
 export class InheritedReads {

@@ -1,6 +1,6 @@
 /** The files and directories of a node, as its page cache holds them. Only `Storage` may change them. */
-import { assert } from '../../../core/base/assert.js';
-import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES, type SpecialImage } from './image.js';
+import { assert } from '../../../core/base/assert.ts';
+import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES, type SpecialImage } from './image.ts';
 
 export type Inode = RegularFile | Directory | SymbolicLink | SpecialFile;
 

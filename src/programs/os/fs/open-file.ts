@@ -1,8 +1,8 @@
-import type { Description } from '../descriptors.js';
-import { fail } from '../errno.js';
-import type { Inode, RegularFile } from './inodes.js';
-import { FILE_LIMITS } from './limits.js';
-import type { Storage, Sync, SyncOptions } from './storage.js';
+import type { Description } from '../descriptors.ts';
+import { fail } from '../errno.ts';
+import type { Inode, RegularFile } from './inodes.ts';
+import { FILE_LIMITS } from './limits.ts';
+import type { Storage, Sync, SyncOptions } from './storage.ts';
 
 export interface OpenMode {
   readonly create?: boolean;

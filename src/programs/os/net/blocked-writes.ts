@@ -1,4 +1,4 @@
-import type { Segment } from './segment.js';
+import type { Segment } from './segment.ts';
 
 /** A sync for which a program is blocked. */
 export interface BlockingSync {

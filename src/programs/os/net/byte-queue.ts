@@ -1,4 +1,4 @@
-import { prefixOf } from '../data.js';
+import { prefixOf } from '../data.ts';
 
 /** A first-in, first-out queue of bytes. */
 export class ByteQueue {

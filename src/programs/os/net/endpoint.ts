@@ -1,15 +1,15 @@
-import type { Message, Microseconds } from '../../../core/sim/message.js';
-import type { ResetNotice } from '../../../core/sim/node.js';
-import { copyToKernel, copyToProgram } from '../data.js';
-import { fail } from '../errno.js';
-import type { BlockingSync } from './blocked-writes.js';
-import { type Occupation, prevents, type Reuse } from './lingering.js';
-import { type Address, ANY_IP, ipOf, isLoopbackIp, LOOPBACK_IP, resolveHost, resolveIp } from './names.js';
-import type { Binding, Ports } from './ports.js';
-import { MAX_DATAGRAM_BYTES, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.js';
-import type { Acceptor, DatagramListener, Listener, NetStack } from './stack.js';
-import { Connection } from './tcp.js';
-import type { ConnectionListener, ConnectionOwner } from './tcp-interfaces.js';
+import type { Message, Microseconds } from '../../../core/sim/message.ts';
+import type { ResetNotice } from '../../../core/sim/node.ts';
+import { copyToKernel, copyToProgram } from '../data.ts';
+import { fail } from '../errno.ts';
+import type { BlockingSync } from './blocked-writes.ts';
+import { type Occupation, prevents, type Reuse } from './lingering.ts';
+import { type Address, ANY_IP, ipOf, isLoopbackIp, LOOPBACK_IP, resolveHost, resolveIp } from './names.ts';
+import type { Binding, Ports } from './ports.ts';
+import { MAX_DATAGRAM_BYTES, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.ts';
+import type { Acceptor, DatagramListener, Listener, NetStack } from './stack.ts';
+import { Connection } from './tcp.ts';
+import type { ConnectionListener, ConnectionOwner } from './tcp-interfaces.ts';
 
 /** What the network stack needs from a program that uses it. */
 export interface NetProgram {

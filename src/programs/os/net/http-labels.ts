@@ -1,5 +1,5 @@
-import { isInterim, parseStatusLine, requestLineAtStart } from '../../../core/base/text/http-lines.js';
-import type { Labeller } from './tcp-interfaces.js';
+import { isInterim, parseStatusLine, requestLineAtStart } from '../../../core/base/text/http-lines.ts';
+import type { Labeller } from './tcp-interfaces.ts';
 
 /** How much of a segment is searched for the start of a message and of its body. */
 const HEAD_BYTES = 1460;

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { type Address, overlap } from './names.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { type Address, overlap } from './names.ts';
 
 /** TCP_TIMEWAIT_LEN, and also the default of tcp_fin_timeout, which ends FIN_WAIT2 for a closed socket. */
 export const LINGER_US = 60_000_000;

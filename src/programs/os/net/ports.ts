@@ -1,6 +1,6 @@
-import { fail } from '../errno.js';
-import type { Endpoint } from './endpoint.js';
-import { type Address, ANY_IP, overlap } from './names.js';
+import { fail } from '../errno.ts';
+import type { Endpoint } from './endpoint.ts';
+import { type Address, ANY_IP, overlap } from './names.ts';
 
 const [FIRST_EPHEMERAL_PORT, LAST_PORT] = [49_152, 65_535];
 

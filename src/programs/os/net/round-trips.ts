@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../core/sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
 
 /** Estimates the round-trip time of a connection as in RFC 6298, without the time in the sender's own queue. */
 export class RoundTrips {

@@ -1,6 +1,6 @@
-import type { Message, NodeId } from '../../../core/sim/message.js';
-import type { OrphanedSockets } from '../../../core/sim/process/operating-system.js';
-import { copyToKernel } from '../data.js';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
+import type { OrphanedSockets } from '../../../core/sim/process/operating-system.ts';
+import { copyToKernel } from '../data.ts';
 
 /** The largest payload of a UDP datagram over IPv4. */
 export const MAX_DATAGRAM_BYTES = 65_507;

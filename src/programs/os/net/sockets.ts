@@ -1,15 +1,15 @@
 /** Non-blocking BSD sockets. Operations report errors by throwing a SystemError. */
-import { assert } from '../../../core/base/assert.js';
-import type { Description } from '../descriptors.js';
-import { type ErrorCode, fail } from '../errno.js';
-import type { Endpoint } from './endpoint.js';
-import { HttpLabeller } from './http-labels.js';
-import { type Address, ANY_IP, LOOPBACK_IP } from './names.js';
-import type { Binding } from './ports.js';
-import type { Acceptor, DatagramListener } from './stack.js';
-import type { Connection } from './tcp.js';
-import type { ConnectionListener } from './tcp-interfaces.js';
-import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS, type KeepAlive } from './tcp-settings.js';
+import { assert } from '../../../core/base/assert.ts';
+import type { Description } from '../descriptors.ts';
+import { type ErrorCode, fail } from '../errno.ts';
+import type { Endpoint } from './endpoint.ts';
+import { HttpLabeller } from './http-labels.ts';
+import { type Address, ANY_IP, LOOPBACK_IP } from './names.ts';
+import type { Binding } from './ports.ts';
+import type { Acceptor, DatagramListener } from './stack.ts';
+import type { Connection } from './tcp.ts';
+import type { ConnectionListener } from './tcp-interfaces.ts';
+import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS, type KeepAlive } from './tcp-settings.ts';
 
 /** A description for which a program can wait. */
 export interface Pollable extends Description {

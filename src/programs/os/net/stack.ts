@@ -1,12 +1,12 @@
-import type { Message, Microseconds } from '../../../core/sim/message.js';
-import type { SystemTimer } from '../../../core/sim/process/operating-system.js';
-import { Endpoint, type NetProgram } from './endpoint.js';
-import type { LingeringConnections, Reuse } from './lingering.js';
-import { type Address, ipOf, LOOPBACK_IP } from './names.js';
-import { type Binding, EphemeralPorts, Ports } from './ports.js';
-import type { OrphanedConnection, Segment, Service } from './segment.js';
-import type { Connection } from './tcp.js';
-import { HTTP_PORT } from './tcp-settings.js';
+import type { Message, Microseconds } from '../../../core/sim/message.ts';
+import type { SystemTimer } from '../../../core/sim/process/operating-system.ts';
+import { Endpoint, type NetProgram } from './endpoint.ts';
+import type { LingeringConnections, Reuse } from './lingering.ts';
+import { type Address, ipOf, LOOPBACK_IP } from './names.ts';
+import { type Binding, EphemeralPorts, Ports } from './ports.ts';
+import type { OrphanedConnection, Segment, Service } from './segment.ts';
+import type { Connection } from './tcp.ts';
+import { HTTP_PORT } from './tcp-settings.ts';
 
 /** What the network stack needs from its node. */
 export interface NetEnvironment {

@@ -1,9 +1,9 @@
 /** How a TCP connection talks to the application above it and to the stack below it. */
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { BlockingSync } from './blocked-writes.js';
-import type { Occupation } from './lingering.js';
-import type { Segment } from './segment.js';
-import type { Connection } from './tcp.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { BlockingSync } from './blocked-writes.ts';
+import type { Occupation } from './lingering.ts';
+import type { Segment } from './segment.ts';
+import type { Connection } from './tcp.ts';
 
 /** A reset that follows the peer's end of stream is EPIPE, which Linux reports to the next write. */
 export type TcpErrorCode = 'ECONNREFUSED' | 'ECONNRESET' | 'EPIPE' | 'ETIMEDOUT';

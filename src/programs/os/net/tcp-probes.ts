@@ -1,6 +1,6 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { ConnectionOwner } from './tcp-interfaces.js';
-import { DATA_RETRIES, doubled, type KeepAlive } from './tcp-settings.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { ConnectionOwner } from './tcp-interfaces.ts';
+import { DATA_RETRIES, doubled, type KeepAlive } from './tcp-settings.ts';
 
 /** What probing needs from its connection. */
 export interface Probed {

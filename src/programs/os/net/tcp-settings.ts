@@ -1,5 +1,5 @@
 /** The timeouts and buffer sizes of TCP. */
-import type { Microseconds } from '../../../core/sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
 
 // The Linux defaults: the initial retransmission timeouts for SYN and data segments, the maximum timeout, and the retry
 // counts.

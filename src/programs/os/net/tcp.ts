@@ -1,13 +1,13 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { copyToProgram, prefixOf } from '../data.js';
-import { type BlockedWrite, withoutBlockedWrites } from './blocked-writes.js';
-import { ByteQueue } from './byte-queue.js';
-import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
-import type { Address } from './names.js';
-import { RoundTrips } from './round-trips.js';
-import type { OrphanedConnection, Segment, Service } from './segment.js';
-import type { ConnectionListener, ConnectionOwner, Labeller, TcpErrorCode } from './tcp-interfaces.js';
-import { Prober } from './tcp-probes.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { copyToProgram, prefixOf } from '../data.ts';
+import { type BlockedWrite, withoutBlockedWrites } from './blocked-writes.ts';
+import { ByteQueue } from './byte-queue.ts';
+import { LINGER_US, type Occupation, type Reuse } from './lingering.ts';
+import type { Address } from './names.ts';
+import { RoundTrips } from './round-trips.ts';
+import type { OrphanedConnection, Segment, Service } from './segment.ts';
+import type { ConnectionListener, ConnectionOwner, Labeller, TcpErrorCode } from './tcp-interfaces.ts';
+import { Prober } from './tcp-probes.ts';
 import {
   DATA_RETRIES,
   DEFAULT_TIMEOUTS,
@@ -17,7 +17,7 @@ import {
   OPEN_RETRIES,
   RECEIVE_BUFFER_BYTES,
   WINDOW_SEGMENTS,
-} from './tcp-settings.js';
+} from './tcp-settings.ts';
 
 type Outgoing = Omit<Segment, '$to' | '$from'>;
 

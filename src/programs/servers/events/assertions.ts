@@ -3,16 +3,16 @@
  * and of `assert/assert.go` in the Go SDK 0.9.0.
  */
 
-import { builtIn, type PropertyContext, type PropertyDefinition } from '../../../core/checkers/property.js';
-import type { Fields } from '../../../core/histories/fields.js';
-import { stringifyExact } from '../../../core/models/exact-json.js';
-import { isRecord } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import { READY, type ServerOptions } from '../options.js';
-import { MalformedLine } from './lines.js';
+import { builtIn, type PropertyContext, type PropertyDefinition } from '../../../core/checkers/property.ts';
+import type { Fields } from '../../../core/histories/fields.ts';
+import { stringifyExact } from '../../../core/models/exact-json.ts';
+import { isRecord } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { READY, type ServerOptions } from '../options.ts';
+import { MalformedLine } from './lines.ts';
 
 export const SETUP_COMPLETE = 'setup_complete';
 const ASSERTION_TYPES: readonly unknown[] = ['always', 'sometimes', 'reachability'];

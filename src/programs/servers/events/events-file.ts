@@ -1,19 +1,19 @@
 /** The file to which a program appends JSON lines: its client operations, its observations, and the records of Antithesis's SDKs. */
 
-import type { Fields } from '../../../core/histories/fields.js';
-import { parseExact } from '../../../core/models/exact-json.js';
-import { isRecord } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Host } from '../../../core/sim/node.js';
-import { directoryImage, fileImage } from '../../os/fs/image.js';
-import type { Directory, RegularFile } from '../../os/fs/inodes.js';
-import type { Storage } from '../../os/fs/storage.js';
-import { ProgramError } from '../../shared/errors.js';
-import type { ObservationReporter } from '../../shared/observations/reporter.js';
-import type { ServerOptions } from '../options.js';
-import { assertions, isSdkRecord, reportSdkRecord } from './assertions.js';
-import { type Line, LineSplitter, LONGEST_LINE_BYTES, MalformedLine } from './lines.js';
-import { Operations } from './operations.js';
+import type { Fields } from '../../../core/histories/fields.ts';
+import { parseExact } from '../../../core/models/exact-json.ts';
+import { isRecord } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { directoryImage, fileImage } from '../../os/fs/image.ts';
+import type { Directory, RegularFile } from '../../os/fs/inodes.ts';
+import type { Storage } from '../../os/fs/storage.ts';
+import { ProgramError } from '../../shared/errors.ts';
+import type { ObservationReporter } from '../../shared/observations/reporter.ts';
+import type { ServerOptions } from '../options.ts';
+import { assertions, isSdkRecord, reportSdkRecord } from './assertions.ts';
+import { type Line, LineSplitter, LONGEST_LINE_BYTES, MalformedLine } from './lines.ts';
+import { Operations } from './operations.ts';
 
 const DIRECTORY = 'splitbrain';
 const NAME = 'events.jsonl';

@@ -1,4 +1,4 @@
-import { Bytes } from '../../shared/bytes.js';
+import { Bytes } from '../../shared/bytes.ts';
 
 export const LONGEST_LINE_BYTES = 2 ** 20;
 const NEWLINE = 10;

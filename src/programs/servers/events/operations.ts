@@ -1,10 +1,10 @@
-import type { Fields } from '../../../core/histories/fields.js';
-import { isPair, namesOf } from '../../../core/histories/operation-events.js';
-import { eventTypes, isNemesis } from '../../../core/histories/parsed-event.js';
-import { stringifyExact } from '../../../core/models/exact-json.js';
-import type { Json, Model } from '../../../core/models/model.js';
-import type { OperationReporter } from '../../../core/sim/process/reported-operations.js';
-import { MalformedLine } from './lines.js';
+import type { Fields } from '../../../core/histories/fields.ts';
+import { isPair, namesOf } from '../../../core/histories/operation-events.ts';
+import { eventTypes, isNemesis } from '../../../core/histories/parsed-event.ts';
+import { stringifyExact } from '../../../core/models/exact-json.ts';
+import type { Json, Model } from '../../../core/models/model.ts';
+import type { OperationReporter } from '../../../core/sim/process/reported-operations.ts';
+import { MalformedLine } from './lines.ts';
 
 const EXAMPLE = '{"process":0,"type":"invoke","f":"write","key":"x","value":1}';
 

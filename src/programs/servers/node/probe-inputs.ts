@@ -1,14 +1,14 @@
 // What the runs of a protocol's programs depend on, so that a cached probe is used only while it is valid.
 import { release } from 'node:os';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { ProbeInputs } from '../../../io/probe-results.js';
-import { ProgramInputs, programsByNode } from '../../async/node/inputs.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { ProbeInputs } from '../../../io/probe-results.ts';
+import { ProgramInputs, programsByNode } from '../../async/node/inputs.ts';
 import {
   type InstalledSoftware,
   type Observations,
   processorModel,
   softwareByNode,
-} from '../../native/node/installed-software.js';
+} from '../../native/node/installed-software.ts';
 
 /** Returns null if the nodes are not programs, or if they can read something that splitbrain does not see. */
 export function probeInputsOf({ node, asyncPrograms }: ProtocolDefinition): ProbeInputs | null {

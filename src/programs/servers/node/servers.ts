@@ -1,31 +1,31 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import type { AsyncPrograms, ProtocolDefinition } from '../../../core/protocol/definition.js';
-import { CustomProtocolError } from '../../../io/custom-protocol-error.js';
-import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.js';
-import { defineAsync, sourceWithoutFile } from '../../async/define.js';
-import { programsByNode } from '../../async/node/inputs.js';
-import { readDirectoryImage } from '../../native/node/directory-image.js';
-import { processorModel, softwareByNode } from '../../native/node/installed-software.js';
-import { isExecutable, NativePrograms } from '../../native/node/native-programs.js';
-import { cachedPreparation } from '../../native/node/preparations.js';
-import type { DirectoryImage } from '../../os/fs/image.js';
-import type { ServerSupport } from '../../scenario/support.js';
-import { type NativeRecord, registerBinaries } from '../../shared/binaries.js';
-import { problemWithNativePrograms } from '../../shared/node/platforms.js';
-import { Systems } from '../../systems/node/systems.js';
-import { digestOf } from '../../wasm/node/go-build.js';
-import { isGoPackage } from '../../wasm/node/go-sources.js';
-import type { GoPackage } from '../../wasm/node/go-tool.js';
-import { type LoadedModule, loadServer } from '../../wasm/node/modules.js';
-import { goServer } from '../../wasm/servers/go-server.js';
-import { type AsyncClass, withOwnOptions } from '../driver.js';
-import { SDK_VARIABLE } from '../events/events-file.js';
-import type { ServerProgram } from '../guest.js';
-import { defineServers } from '../index.js';
-import { type GoTarget, isAsyncProgram } from '../options.js';
-import type { Prepared } from '../preparation.js';
-import type { PreparationInputs, Resources } from '../resources.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import { CustomProtocolError } from '../../../io/custom-protocol-error.ts';
+import { headerOf, problemWithInterpreterLine } from '../../../io/script-header.ts';
+import { defineAsync, sourceWithoutFile } from '../../async/define.ts';
+import { programsByNode } from '../../async/node/inputs.ts';
+import { readDirectoryImage } from '../../native/node/directory-image.ts';
+import { processorModel, softwareByNode } from '../../native/node/installed-software.ts';
+import { isExecutable, NativePrograms } from '../../native/node/native-programs.ts';
+import { cachedPreparation } from '../../native/node/preparations.ts';
+import type { DirectoryImage } from '../../os/fs/image.ts';
+import type { ServerSupport } from '../../scenario/support.ts';
+import { type NativeRecord, registerBinaries } from '../../shared/binaries.ts';
+import { problemWithNativePrograms } from '../../shared/node/platforms.ts';
+import { Systems } from '../../systems/node/systems.ts';
+import { digestOf } from '../../wasm/node/go-build.ts';
+import { isGoPackage } from '../../wasm/node/go-sources.ts';
+import type { GoPackage } from '../../wasm/node/go-tool.ts';
+import { type LoadedModule, loadServer } from '../../wasm/node/modules.ts';
+import { goServer } from '../../wasm/servers/go-server.ts';
+import { type AsyncClass, withOwnOptions } from '../driver.ts';
+import { SDK_VARIABLE } from '../events/events-file.ts';
+import type { ServerProgram } from '../guest.ts';
+import { defineServers } from '../index.ts';
+import { type GoTarget, isAsyncProgram } from '../options.ts';
+import type { Prepared } from '../preparation.ts';
+import type { PreparationInputs, Resources } from '../resources.ts';
 
 /** A package in the scenario's module or its dependencies, such as github.com/nats-io/nats-server/v2. */
 const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
@@ -214,8 +214,8 @@ export class Servers implements ServerSupport {
   async link(scenario: string): Promise<void> {
     if (this.firstNative !== null) await this.linkNative(this.firstNative);
     for (const [program, { files }] of this.programs) {
-      const { linkPrograms } = await import('../../async/node/load.js');
-      const { localModules } = await import('../../../io/imports.js');
+      const { linkPrograms } = await import('../../async/node/load.ts');
+      const { localModules } = await import('../../../io/imports.ts');
       await linkPrograms(files, scenario);
       // The hash covers only the user's sources, so that it stays the same when splitbrain's own modules change.
       const modules = await localModules(resolve(this.directory, program));
@@ -227,7 +227,7 @@ export class Servers implements ServerSupport {
   }
 
   private async linkNative(program: string): Promise<void> {
-    const { problemWithMachine, serverAt } = await import('../../native/node/host.js');
+    const { problemWithMachine, serverAt } = await import('../../native/node/host.ts');
     const problem = problemWithMachine();
     if (problem !== null) throw new CustomProtocolError(program, `${program} cannot run, because ${problem}`);
     for (const server of this.servers.values())

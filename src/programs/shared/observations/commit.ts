@@ -1,20 +1,20 @@
 // The properties of atomic commit take their facts from the built-in protocols' logs and messages. Here, programs supply them.
 
-import type { Decided } from '../../../core/checkers/atomic-commit.js';
-import { areInTouch } from '../../../core/checkers/liveness/in-touch.js';
-import type { Window, WindowOutcome } from '../../../core/checkers/liveness/monitor.js';
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Vote } from '../../../protocols/commit/shared/messages.js';
-import type { OfTransaction } from '../../../protocols/commit/shared/observations.js';
-import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.js';
-import { agreement } from '../../../protocols/commit/shared/properties/agreement.js';
-import { commitValidity } from '../../../protocols/commit/shared/properties/commit-validity.js';
-import { Ledger } from '../../../protocols/commit/shared/properties/ledger.js';
-import { stability } from '../../../protocols/commit/shared/properties/stability.js';
-import { type Doubt, Termination } from '../../../protocols/commit/shared/properties/termination.js';
-import { isReported } from './kinds.js';
-import { whenReported } from './per-group.js';
+import type { Decided } from '../../../core/checkers/atomic-commit.ts';
+import { areInTouch } from '../../../core/checkers/liveness/in-touch.ts';
+import type { Window, WindowOutcome } from '../../../core/checkers/liveness/monitor.ts';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Vote } from '../../../protocols/commit/shared/messages.ts';
+import type { OfTransaction } from '../../../protocols/commit/shared/observations.ts';
+import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.ts';
+import { agreement } from '../../../protocols/commit/shared/properties/agreement.ts';
+import { commitValidity } from '../../../protocols/commit/shared/properties/commit-validity.ts';
+import { Ledger } from '../../../protocols/commit/shared/properties/ledger.ts';
+import { stability } from '../../../protocols/commit/shared/properties/stability.ts';
+import { type Doubt, Termination } from '../../../protocols/commit/shared/properties/termination.ts';
+import { isReported } from './kinds.ts';
+import { whenReported } from './per-group.ts';
 
 type Begun = OfTransaction & { readonly participants?: readonly NodeId[] };
 type Voted = Pick<Vote, 'transaction' | 'vote'>;

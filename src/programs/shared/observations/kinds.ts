@@ -1,5 +1,5 @@
 // What a program can report. This table validates the events file, log patterns and drivers, and generates the reference.
-import type { Json } from '../../../core/models/model.js';
+import type { Json } from '../../../core/models/model.ts';
 
 /** A list stands for a choice among its words. */
 export type FieldType =

@@ -1,10 +1,10 @@
 // Async and external programs report through a `node` library, whose `becomes` and `applied` promise less than `report`.
-import { electionSafety } from '../../../core/checkers/election-safety.js';
-import type { Window } from '../../../core/checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../core/checkers/liveness/property.js';
-import { builtIn } from '../../../core/checkers/property.js';
-import { isReported, KIND_NAMES } from './kinds.js';
-import { electionSafetyOf, reportedLiveness, reportedSafety } from './properties.js';
+import { electionSafety } from '../../../core/checkers/election-safety.ts';
+import type { Window } from '../../../core/checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../../../core/checkers/liveness/property.ts';
+import { builtIn } from '../../../core/checkers/property.ts';
+import { isReported, KIND_NAMES } from './kinds.ts';
+import { electionSafetyOf, reportedLiveness, reportedSafety } from './properties.ts';
 
 /** A program that calls only `node.applied` does not report its snapshots, so its replicas would seem stuck. */
 function afterFirstReport(property: LivenessProperty): LivenessProperty {

@@ -1,20 +1,20 @@
 // The invariants of Paxos take their facts from the built-in protocols' disks and messages. Here, programs supply them.
 
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Ballot, compareBallots } from '../../../protocols/consensus/shared/ballot.js';
-import { agreement } from '../../../protocols/consensus/shared/properties/agreement.js';
-import { learnOnlyChosen } from '../../../protocols/consensus/shared/properties/learn-only-chosen.js';
-import { oneValuePerBallot } from '../../../protocols/consensus/shared/properties/one-value-per-ballot.js';
-import { oneVote } from '../../../protocols/consensus/shared/properties/one-vote.js';
-import { PromiseKept, promiseKept } from '../../../protocols/consensus/shared/properties/promise-kept.js';
-import { ProposalIsSafe, proposalIsSafe } from '../../../protocols/consensus/shared/properties/proposal-is-safe.js';
-import { Validity, validity } from '../../../protocols/consensus/shared/properties/validity.js';
-import { type CastVote, VotesCast } from '../../../protocols/consensus/shared/properties/votes-cast.js';
-import type { Vote } from '../../../protocols/consensus/shared/vote.js';
-import type { Needs } from './kinds.js';
-import { whenReported } from './per-group.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Ballot, compareBallots } from '../../../protocols/consensus/shared/ballot.ts';
+import { agreement } from '../../../protocols/consensus/shared/properties/agreement.ts';
+import { learnOnlyChosen } from '../../../protocols/consensus/shared/properties/learn-only-chosen.ts';
+import { oneValuePerBallot } from '../../../protocols/consensus/shared/properties/one-value-per-ballot.ts';
+import { oneVote } from '../../../protocols/consensus/shared/properties/one-vote.ts';
+import { PromiseKept, promiseKept } from '../../../protocols/consensus/shared/properties/promise-kept.ts';
+import { ProposalIsSafe, proposalIsSafe } from '../../../protocols/consensus/shared/properties/proposal-is-safe.ts';
+import { Validity, validity } from '../../../protocols/consensus/shared/properties/validity.ts';
+import { type CastVote, VotesCast } from '../../../protocols/consensus/shared/properties/votes-cast.ts';
+import type { Vote } from '../../../protocols/consensus/shared/vote.ts';
+import type { Needs } from './kinds.ts';
+import { whenReported } from './per-group.ts';
 
 type ReportedPromise = { readonly ballot: Ballot; readonly slot?: number };
 type ReportedVote = Vote & { readonly slot: number; readonly quorum?: number };

@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import { areMet } from '../../../core/checkers/property.js';
-import { type Listener, listenerMethod } from '../../../core/sim/listening/listener.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { GROUP_ROLE, howToReport, isReported, type Kind, type Needs } from './kinds.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import { areMet } from '../../../core/checkers/property.ts';
+import { type Listener, listenerMethod } from '../../../core/sim/listening/listener.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { GROUP_ROLE, howToReport, isReported, type Kind, type Needs } from './kinds.ts';
 
 type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;
 

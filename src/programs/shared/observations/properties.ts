@@ -1,21 +1,21 @@
 // The built-in properties that apply to programs, each with the observations that it needs.
 
-import { electionSafety } from '../../../core/checkers/election-safety.js';
-import { AppliedEverywhere } from '../../../core/checkers/liveness/applied-everywhere.js';
-import { converged } from '../../../core/checkers/liveness/converged.js';
-import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
-import type { LivenessProperty } from '../../../core/checkers/liveness/property.js';
-import { amongDetectors } from '../../../core/checkers/liveness/reported-suspicions.js';
-import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
-import { oneVotePerTerm } from '../../../core/checkers/one-vote-per-term.js';
-import { builtIn, type PropertyDefinition } from '../../../core/checkers/property.js';
-import { stateMachineSafety } from '../../../core/checkers/state-machine-safety.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import { blockingTermination } from '../../../protocols/commit/shared/properties/termination.js';
-import { commitProperties, ReportedTermination } from './commit.js';
-import { GROUP_ROLE, howToReport, type Needs } from './kinds.js';
-import { paxosProperties } from './paxos.js';
-import { whenReported } from './per-group.js';
+import { electionSafety } from '../../../core/checkers/election-safety.ts';
+import { AppliedEverywhere } from '../../../core/checkers/liveness/applied-everywhere.ts';
+import { converged } from '../../../core/checkers/liveness/converged.ts';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.ts';
+import type { LivenessProperty } from '../../../core/checkers/liveness/property.ts';
+import { amongDetectors } from '../../../core/checkers/liveness/reported-suspicions.ts';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.ts';
+import { oneVotePerTerm } from '../../../core/checkers/one-vote-per-term.ts';
+import { builtIn, type PropertyDefinition } from '../../../core/checkers/property.ts';
+import { stateMachineSafety } from '../../../core/checkers/state-machine-safety.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import { blockingTermination } from '../../../protocols/commit/shared/properties/termination.ts';
+import { commitProperties, ReportedTermination } from './commit.ts';
+import { GROUP_ROLE, howToReport, type Needs } from './kinds.ts';
+import { paxosProperties } from './paxos.ts';
+import { whenReported } from './per-group.ts';
 
 type Role = Observations['role'];
 

@@ -1,9 +1,9 @@
-import { nearest } from '../../../core/base/text/nearest.js';
-import type { Fields } from '../../../core/histories/fields.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { Host } from '../../../core/sim/node.js';
-import { exampleOf, fieldsOf, GROUP_ROLE, isKind, KIND_NAMES, type Kind, problemWithFields } from './kinds.js';
-import { readerOf } from './values.js';
+import { nearest } from '../../../core/base/text/nearest.ts';
+import type { Fields } from '../../../core/histories/fields.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { exampleOf, fieldsOf, GROUP_ROLE, isKind, KIND_NAMES, type Kind, problemWithFields } from './kinds.ts';
+import { readerOf } from './values.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 type ReportingHost = Pick<Host, 'id' | 'nodes' | 'nodeName' | 'now' | 'becomes' | 'observe' | 'warn'>;

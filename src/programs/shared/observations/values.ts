@@ -1,11 +1,11 @@
 // Reads the fields of an observation. A log has only text, so every type also has a form as a string.
-import { stringifyExact, withPlainIntegers } from '../../../core/models/exact-json.js';
-import { canonicalText, isRecord } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Ballot } from '../../../protocols/consensus/shared/ballot.js';
-import { addressOf } from '../../os/net/names.js';
-import type { FieldType } from './kinds.js';
+import { stringifyExact, withPlainIntegers } from '../../../core/models/exact-json.ts';
+import { canonicalText, isRecord } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Ballot } from '../../../protocols/consensus/shared/ballot.ts';
+import { addressOf } from '../../os/net/names.ts';
+import type { FieldType } from './kinds.ts';
 
 interface ValueReader {
   readonly expected: string;

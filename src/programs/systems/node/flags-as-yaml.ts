@@ -1,9 +1,9 @@
 /** Converts environment variables and command-line flags, which presets accept too, to a YAML configuration file. */
 
-import { parseConfig } from '../../../io/product-config.js';
-import { checkStartScript } from '../../../io/start-script.js';
-import type { ConfigDefinition } from '../definition.js';
-import { matchesKey } from '../key-patterns.js';
+import { parseConfig } from '../../../io/product-config.ts';
+import { checkStartScript } from '../../../io/start-script.ts';
+import type { ConfigDefinition } from '../definition.ts';
+import { matchesKey } from '../key-patterns.ts';
 
 /** The spellings that Go's `strconv.ParseBool` and `time.ParseDuration` accept. */
 const TRUE = /^(1|t|true)$/i;

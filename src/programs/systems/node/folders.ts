@@ -1,14 +1,14 @@
 /** Finds and reads the folders of systems. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { sentences } from '../../../core/scenario/text/frame.js';
-import { Problems } from '../../../core/scenario/text/problem.js';
-import { sourceOf } from '../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../core/scenario/text/yaml.js';
-import { packageRoot } from '../../../io/package-root.js';
-import { readText } from '../../../io/text-file.js';
-import { readSystem, type SystemDefinition } from '../definition.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { sentences } from '../../../core/scenario/text/frame.ts';
+import { Problems } from '../../../core/scenario/text/problem.ts';
+import { sourceOf } from '../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../core/scenario/text/yaml.ts';
+import { packageRoot } from '../../../io/package-root.ts';
+import { readText } from '../../../io/text-file.ts';
+import { readSystem, type SystemDefinition } from '../definition.ts';
 
 export const SYSTEM_FILE = 'system.yaml';
 

@@ -2,17 +2,17 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { isProtocolFile } from '../../../core/scenario/registry.js';
-import { readProperties } from '../../../io/properties-file.js';
-import { readText } from '../../../io/text-file.js';
-import { isExecutable, isProgram, type NativePrograms } from '../../native/node/native-programs.js';
-import { problemWithNativePrograms } from '../../shared/node/platforms.js';
-import { configText } from '../config-text.js';
-import type { ConfigDefinition } from '../definition.js';
-import type { InstalledSystem, Refusal, SystemSupport } from '../support.js';
-import { flagsAsYaml } from './flags-as-yaml.js';
-import { bundledFolder, bundledSystems, readSystemFolder } from './folders.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { isProtocolFile } from '../../../core/scenario/registry.ts';
+import { readProperties } from '../../../io/properties-file.ts';
+import { readText } from '../../../io/text-file.ts';
+import { isExecutable, isProgram, type NativePrograms } from '../../native/node/native-programs.ts';
+import { problemWithNativePrograms } from '../../shared/node/platforms.ts';
+import { configText } from '../config-text.ts';
+import type { ConfigDefinition } from '../definition.ts';
+import type { InstalledSystem, Refusal, SystemSupport } from '../support.ts';
+import { flagsAsYaml } from './flags-as-yaml.ts';
+import { bundledFolder, bundledSystems, readSystemFolder } from './folders.ts';
 
 const VERSION_TIMEOUT_MS = 60_000;
 const MOST_CONFIG_CHARACTERS = 1_000_000;

@@ -13,11 +13,11 @@ import {
 import { tmpdir } from 'node:os';
 import { join, parse, relative } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { cachePathOf, replaceEntry } from '../../../io/cache.js';
-import { userCode } from '../../../io/load-settings.js';
-import { overlayForDependencies } from './go-dependencies.js';
-import { type Overlay, overlayForLibrary } from './go-overlay.js';
-import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.js';
+import { cachePathOf, replaceEntry } from '../../../io/cache.ts';
+import { userCode } from '../../../io/load-settings.ts';
+import { overlayForDependencies } from './go-dependencies.ts';
+import { type Overlay, overlayForLibrary } from './go-overlay.ts';
+import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.ts';
 
 /** Several builds of a package are kept, because a command that is still running may need an older one. */
 const BUILDS_KEPT = 4;

@@ -1,8 +1,8 @@
 /** Adds one file to each well-known package that would otherwise not compile for wasip1. No existing file changes. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { CONSTRAINT, type Overlay, overlayFile } from './go-overlay.js';
-import type { GoTool } from './go-tool.js';
+import { CONSTRAINT, type Overlay, overlayFile } from './go-overlay.ts';
+import type { GoTool } from './go-tool.ts';
 
 /** Returns the file to add to the package in a directory, or null if this version needs none. */
 type Addition = (directory: string) => Overlay[string];

@@ -1,9 +1,9 @@
 /** The changes to Go's runtime and standard library. The added files are in `overlay/`, which the package includes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { GoBuild } from '../../../core/protocol/definition.js';
-import { packageRoot } from '../../../io/package-root.js';
-import { BuildError, type GoTool } from './go-tool.js';
+import type { GoBuild } from '../../../core/protocol/definition.ts';
+import { packageRoot } from '../../../io/package-root.ts';
+import { BuildError, type GoTool } from './go-tool.ts';
 
 /** Maps each path to the file or text that the compiler reads instead. Null hides a file. */
 export type Overlay = Record<string, { readonly file: string } | { readonly text: string } | null>;

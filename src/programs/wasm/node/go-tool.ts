@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { GoBuild } from '../../../core/protocol/definition.js';
+import type { GoBuild } from '../../../core/protocol/definition.ts';
 
 /** The message completes a sentence whose subject is the package. */
 export class BuildError extends Error {}

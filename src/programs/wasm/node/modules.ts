@@ -1,15 +1,15 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { GoBuild } from '../../../core/protocol/definition.js';
-import { tuneWebAssembly } from '../../../io/engine.js';
-import { userCode } from '../../../io/load-settings.js';
-import type { GoTarget } from '../../servers/options.js';
-import { problemWithNativePrograms } from '../../shared/node/platforms.js';
-import { compileGo, UnsupportedModule } from '../go-module.js';
-import { InstancePool } from '../instance.js';
-import { buildGoPackage, digestOf } from './go-build.js';
-import { isGoPackage } from './go-sources.js';
-import { BuildError, CompileError, type GoPackage } from './go-tool.js';
+import type { GoBuild } from '../../../core/protocol/definition.ts';
+import { tuneWebAssembly } from '../../../io/engine.ts';
+import { userCode } from '../../../io/load-settings.ts';
+import type { GoTarget } from '../../servers/options.ts';
+import { problemWithNativePrograms } from '../../shared/node/platforms.ts';
+import { compileGo, UnsupportedModule } from '../go-module.ts';
+import { InstancePool } from '../instance.ts';
+import { buildGoPackage, digestOf } from './go-build.ts';
+import { isGoPackage } from './go-sources.ts';
+import { BuildError, CompileError, type GoPackage } from './go-tool.ts';
 
 /** A compiled Go program. */
 export interface LoadedModule {

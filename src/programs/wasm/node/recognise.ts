@@ -1,7 +1,7 @@
 // Tells WebAssembly programs from native ones, without loading the host.
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { isWebAssembly } from '../binary.js';
-import { isGoPackage } from './go-sources.js';
+import { isWebAssembly } from '../binary.ts';
+import { isGoPackage } from './go-sources.ts';
 
 /** Whether a path names a WebAssembly file or a Go package, and not a native program. */
 export function runsAsWebAssembly(path: string): boolean {

@@ -1,11 +1,11 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Wait } from '../../../core/sim/process/programs.js';
-import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
-import { GuestExit, GuestFailure } from '../../shared/errors.js';
-import type { Gaps } from '../../shared/gaps.js';
-import { callersInGo } from '../../shared/printed-stacks.js';
-import type { Instance, InstancePool } from '../instance.js';
-import { ServerWasi, USE_NATIVE_HOST } from './server-wasi.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Wait } from '../../../core/sim/process/programs.ts';
+import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.ts';
+import { GuestExit, GuestFailure } from '../../shared/errors.ts';
+import type { Gaps } from '../../shared/gaps.ts';
+import { callersInGo } from '../../shared/printed-stacks.ts';
+import type { Instance, InstancePool } from '../instance.ts';
+import { ServerWasi, USE_NATIVE_HOST } from './server-wasi.ts';
 
 /**
  * The maximum number of times that a process is resumed in one event. The limit is needed because messages from a

@@ -1,7 +1,7 @@
-import { LimitExceeded } from '../../os/errno.js';
-import type { Mapping, RegularFile } from '../../os/fs/inodes.js';
-import { megabytes } from '../limits.js';
-import type { Memory } from '../memory.js';
+import { LimitExceeded } from '../../os/errno.ts';
+import type { Mapping, RegularFile } from '../../os/fs/inodes.ts';
+import { megabytes } from '../limits.ts';
+import type { Memory } from '../memory.ts';
 
 /** How much a file may grow while it is mapped, if the mapping is longer than the file. */
 const GROWTH_BYTES = 24 * 2 ** 20;

@@ -1,12 +1,12 @@
-import { fail } from '../../os/errno.js';
-import type { RegularFile } from '../../os/fs/inodes.js';
-import { OpenFile } from '../../os/fs/open-file.js';
-import type { Address } from '../../os/net/names.js';
-import { type Pollable, type Sockets, TcpSocket, UdpSocket } from '../../os/net/sockets.js';
-import { NotSimulatedError } from '../../shared/errors.js';
-import type { Memory } from '../memory.js';
-import { type Environment, Wasi } from '../wasi.js';
-import { Mappings } from './mappings.js';
+import { fail } from '../../os/errno.ts';
+import type { RegularFile } from '../../os/fs/inodes.ts';
+import { OpenFile } from '../../os/fs/open-file.ts';
+import type { Address } from '../../os/net/names.ts';
+import { type Pollable, type Sockets, TcpSocket, UdpSocket } from '../../os/net/sockets.ts';
+import { NotSimulatedError } from '../../shared/errors.ts';
+import type { Memory } from '../memory.ts';
+import { type Environment, Wasi } from '../wasi.ts';
+import { Mappings } from './mappings.ts';
 
 /** Go raises its limit on open files to the hard limit, which is 524,288 under systemd. */
 const MOST_DESCRIPTORS = 524_288;

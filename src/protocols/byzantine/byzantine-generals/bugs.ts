@@ -1,8 +1,8 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import { General } from './general.js';
-import type { Plan } from './messages.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import { General } from './general.ts';
+import type { Plan } from './messages.ts';
 
 class OneRoundTooFew extends General {
   protected override get depth(): number {

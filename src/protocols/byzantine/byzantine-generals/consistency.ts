@@ -1,7 +1,7 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Plan } from './messages.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Plan } from './messages.ts';
 
 interface Decided {
   readonly plan: Plan;

@@ -1,8 +1,8 @@
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import type { GeneralsMessage, Letter, Plan, Told, Written } from './messages.js';
-import type { GeneralsOptions } from './options.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import type { GeneralsMessage, Letter, Plan, Told, Written } from './messages.ts';
+import type { GeneralsOptions } from './options.ts';
 
 /** The plan used if no order arrives or no order has a majority. */
 const DEFAULT_PLAN: Plan = 'retreat';

@@ -1,12 +1,12 @@
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import type { Surroundings } from '../../../core/protocol/definition.js';
-import { generalsBugs } from './bugs.js';
-import { commanderObeyed, samePlan } from './consistency.js';
-import { General } from './general.js';
-import { generalsLies } from './lies.js';
-import type { GeneralsMessage } from './messages.js';
-import { type GeneralsOptions, generalsOptions, generalsTiming } from './options.js';
-import { generalsPicture } from './picture.js';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import type { Surroundings } from '../../../core/protocol/definition.ts';
+import { generalsBugs } from './bugs.ts';
+import { commanderObeyed, samePlan } from './consistency.ts';
+import { General } from './general.ts';
+import { generalsLies } from './lies.ts';
+import type { GeneralsMessage } from './messages.ts';
+import { type GeneralsOptions, generalsOptions, generalsTiming } from './options.ts';
+import { generalsPicture } from './picture.ts';
 
 function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency, isLossy }: Surroundings) {
   const { messages, traitors, round } = options as Pick<GeneralsOptions, 'messages' | 'traitors' | 'round'>;

@@ -1,7 +1,7 @@
-import type { Liar } from '../../../core/sim/lie.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import type { GeneralsMessage, Letter, Plan } from './messages.js';
+import type { Liar } from '../../../core/sim/lie.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import type { GeneralsMessage, Letter, Plan } from './messages.ts';
 
 const other = (plan: Plan): Plan => (plan === 'attack' ? 'retreat' : 'attack');
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
 
 export type Plan = 'attack' | 'retreat';
 

@@ -1,5 +1,5 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import type { Letter, Plan } from './messages.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import type { Letter, Plan } from './messages.ts';
 
 const colours: Readonly<Record<Plan, number>> = { attack: 2, retreat: 1 };
 

@@ -1,8 +1,8 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import type { Certificate, Commit } from './messages.js';
-import { Replica } from './replica.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import type { Certificate, Commit } from './messages.ts';
+import { Replica } from './replica.ts';
 
 /** Uses quorums that are one replica too small, so two of them may intersect only in a Byzantine replica. */
 class QuorumOf2f extends Replica {

@@ -1,11 +1,11 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import { Tally } from '../../../core/sim/tally.js';
-import { digestOf, isStable } from './certificates.js';
-import type { Digest, Executed, PbftMessage, Progress, StableCheckpoint } from './messages.js';
-import type { Replica } from './replica.js';
-import { tallyOf } from './tallies.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { Tally } from '../../../core/sim/tally.ts';
+import { digestOf, isStable } from './certificates.ts';
+import type { Digest, Executed, PbftMessage, Progress, StableCheckpoint } from './messages.ts';
+import type { Replica } from './replica.ts';
+import { tallyOf } from './tallies.ts';
 
 /** What this replica remembers about a peer's latest progress report. */
 interface Report {

@@ -1,7 +1,7 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import type { Certificate, Change, Digest, Opening, Order, Position, PrePrepare } from './messages.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import type { Certificate, Change, Digest, Opening, Order, Position, PrePrepare } from './messages.ts';
 
 /** The quorum sizes and signature verification needed to validate certificates. */
 export interface Notary {

@@ -1,12 +1,12 @@
-import type { Json } from '../../../core/models/model.js';
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import type { Tally } from '../../../core/sim/tally.js';
-import type { Checkpoint, Position } from './messages.js';
-import type { Replica } from './replica.js';
-import { tallyOf } from './tallies.js';
+import type { Json } from '../../../core/models/model.ts';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import type { Tally } from '../../../core/sim/tally.ts';
+import type { Checkpoint, Position } from './messages.ts';
+import type { Replica } from './replica.ts';
+import { tallyOf } from './tallies.ts';
 
 /** Garbage collection (section 4.3): a checkpoint becomes stable when a quorum has signed the same state. */
 export class Checkpoints {

@@ -1,9 +1,9 @@
-import type { Reply } from '../../../core/models/client.js';
-import type { Liar } from '../../../core/sim/lie.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import { digestOf } from './certificates.js';
-import type { Change, PbftMessage, PrePrepare, Statement } from './messages.js';
+import type { Reply } from '../../../core/models/client.ts';
+import type { Liar } from '../../../core/sim/lie.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import { digestOf } from './certificates.ts';
+import type { Change, PbftMessage, PrePrepare, Statement } from './messages.ts';
 
 type Sent = PbftMessage | Reply;
 

@@ -1,7 +1,7 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Signed } from '../../../core/sim/signatures.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
 
 /** A client request and the client that is waiting for the reply. */
 export interface Order {

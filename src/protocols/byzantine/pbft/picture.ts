@@ -1,6 +1,6 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { COMMAND_LEGEND, entryOfCommand } from '../../../core/protocol/picture-labels.js';
-import type { Order } from './messages.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { COMMAND_LEGEND, entryOfCommand } from '../../../core/protocol/picture-labels.ts';
+import type { Order } from './messages.ts';
 
 type State = { readonly view: number; readonly isEntered: boolean; readonly executed: number };
 

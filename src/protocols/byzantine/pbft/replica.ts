@@ -1,11 +1,11 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Signed } from '../../../core/sim/signatures.js';
-import { Tally } from '../../../core/sim/tally.js';
-import type { Status } from '../../../core/sim/world.js';
-import { CatchUp } from './catch-up.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Signed } from '../../../core/sim/signatures.ts';
+import { Tally } from '../../../core/sim/tally.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { CatchUp } from './catch-up.ts';
 import {
   digestOf,
   isOpening,
@@ -16,8 +16,8 @@ import {
   type Place,
   placesFrom,
   quorumOf,
-} from './certificates.js';
-import { Checkpoints } from './checkpoints.js';
+} from './certificates.ts';
+import { Checkpoints } from './checkpoints.ts';
 import type {
   Certificate,
   Change,
@@ -37,9 +37,9 @@ import type {
   State,
   Statement,
   ViewChange,
-} from './messages.js';
-import type { PbftOptions } from './options.js';
-import { tallyOf } from './tallies.js';
+} from './messages.ts';
+import type { PbftOptions } from './options.ts';
+import { tallyOf } from './tallies.ts';
 
 /**
  * The replica's current view, or the view that it has requested. During a view change, the replica does not participate

@@ -1,10 +1,10 @@
-import type { Begun, Decided } from '../../../core/checkers/atomic-commit.js';
-import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../core/metrics/metric.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../core/sim/message.js';
-import type { ClientOperation } from '../../../core/workloads/history-recorder.js';
-import type { OfTransaction } from './observations.js';
+import type { Begun, Decided } from '../../../core/checkers/atomic-commit.ts';
+import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
+import type { ClientOperation } from '../../../core/workloads/history-recorder.ts';
+import type { OfTransaction } from './observations.ts';
 
 const reasons = {
   'voted-no': 'a participant voted no at random (voteYes)',

@@ -1,8 +1,8 @@
-import type { Transfer } from '../../../core/models/bank.js';
-import type { Json, Operation } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Held, Partition } from './partition.js';
-import { addRead, type Share, shareOf } from './shares.js';
+import type { Transfer } from '../../../core/models/bank.ts';
+import type { Json, Operation } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Held, Partition } from './partition.ts';
+import { addRead, type Share, shareOf } from './shares.ts';
 
 /**
  * Assigns accounts to participants round-robin. A transfer involves the owners of two accounts, and a read involves all

@@ -1,9 +1,9 @@
-import type { BugDefinition, NodeClass } from '../../../core/protocol/definition.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { CommitOptions } from './options.js';
-import type { Participant } from './participant.js';
-import type { DecisionRecord } from './records.js';
-import type { Work } from './work.js';
+import type { BugDefinition, NodeClass } from '../../../core/protocol/definition.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { CommitOptions } from './options.ts';
+import type { Participant } from './participant.ts';
+import type { DecisionRecord } from './records.ts';
+import type { Work } from './work.ts';
 
 export const textbook = 'Bernstein, Hadzilacos & Goodman 1987, section';
 

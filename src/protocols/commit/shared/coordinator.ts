@@ -1,17 +1,17 @@
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Reply, Request, Result } from '../../../core/models/client.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
-import type { DecisionAck, DecisionRequest, Executed, ThreePhaseMessage, Vote } from './messages.js';
-import type { CommitOptions } from './options.js';
-import { type Held, openingOf, partitionOf } from './partition.js';
-import type { Asked, CoordinatorRecord, OpeningRecord } from './records.js';
-import type { Share } from './shares.js';
-import { takeOut } from './short-lists.js';
-import { type CoordinatorWait, newTransaction, recoveredTransaction, type Transaction } from './transaction.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Reply, Request, Result } from '../../../core/models/client.ts';
+import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.ts';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.ts';
+import type { DecisionAck, DecisionRequest, Executed, ThreePhaseMessage, Vote } from './messages.ts';
+import type { CommitOptions } from './options.ts';
+import { type Held, openingOf, partitionOf } from './partition.ts';
+import type { Asked, CoordinatorRecord, OpeningRecord } from './records.ts';
+import type { Share } from './shares.ts';
+import { takeOut } from './short-lists.ts';
+import { type CoordinatorWait, newTransaction, recoveredTransaction, type Transaction } from './transaction.ts';
 
 /** The latest command in a client session. */
 export interface Session {

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { takeOut } from './short-lists.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { takeOut } from './short-lists.ts';
 
 /** A transaction, at a coordinator or participant, that has at most one pending timeout. */
 export interface Waiter<Timer extends string> {

@@ -1,4 +1,4 @@
-import { bank } from '../../../core/models/bank.js';
+import { bank } from '../../../core/models/bank.ts';
 import type {
   Cluster,
   ExamplesDefinition,
@@ -6,12 +6,12 @@ import type {
   Ruling,
   ServerState,
   ServerView,
-} from '../../../core/protocol/examples.js';
-import type { Disk } from '../../../core/sim/disk/disk-types.js';
-import type { Process } from '../../../core/sim/node.js';
-import { Coordinator } from './coordinator.js';
-import { Participant } from './participant.js';
-import type { CoordinatorRecord, ParticipantRecord } from './records.js';
+} from '../../../core/protocol/examples.ts';
+import type { Disk } from '../../../core/sim/disk/disk-types.ts';
+import type { Process } from '../../../core/sim/node.ts';
+import { Coordinator } from './coordinator.ts';
+import { Participant } from './participant.ts';
+import type { CoordinatorRecord, ParticipantRecord } from './records.ts';
 
 const USUAL_AMOUNT = 10;
 

@@ -1,5 +1,5 @@
-import { startsFault } from '../../../core/protocol/narration/interrupted.js';
-import type { PicturedEvent } from '../../../core/protocol/picture.js';
+import { startsFault } from '../../../core/protocol/narration/interrupted.ts';
+import type { PicturedEvent } from '../../../core/protocol/picture.ts';
 
 /** Returns the transaction of an observation, a message or a log record. */
 export function transactionOf(event: PicturedEvent): string | undefined {

@@ -1,8 +1,8 @@
-import { answered, appendsOf, type ListStep, type Lists } from '../../../core/models/list-append.js';
-import type { Json, Operation } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Partition } from './partition.js';
-import { addRead, type Share, shareOf } from './shares.js';
+import { answered, appendsOf, type ListStep, type Lists } from '../../../core/models/list-append.ts';
+import type { Json, Operation } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Partition } from './partition.ts';
+import { addRead, type Share, shareOf } from './shares.ts';
 
 /**
  * Assigns lists to participants by the number in their keys. A transaction involves the owners of the lists that it

@@ -1,5 +1,5 @@
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
-import { takeOut } from './short-lists.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import { takeOut } from './short-lists.ts';
 
 /** Reads take shared locks, and writes take exclusive locks. */
 export type LockMode = 'shared' | 'exclusive';

@@ -1,6 +1,6 @@
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /**
  * Asks a participant to execute its subtransaction: lock the accounts, perform the reads and buffer the changes until

@@ -1,9 +1,9 @@
-import { transactionName } from '../../../core/base/text/transaction-name.js';
-import type { Request } from '../../../core/models/client.js';
-import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.js';
-import { countOf, type PollRule, Polls } from '../../../core/protocol/polls.js';
-import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.js';
-import { interruptedTransactions, transactionOf } from './interrupted.js';
+import { transactionName } from '../../../core/base/text/transaction-name.ts';
+import type { Request } from '../../../core/models/client.ts';
+import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.ts';
+import { countOf, type PollRule, Polls } from '../../../core/protocol/polls.ts';
+import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.ts';
+import { interruptedTransactions, transactionOf } from './interrupted.ts';
 
 const VOTING: PollRule = {
   request: 'Prepare',

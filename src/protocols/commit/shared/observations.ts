@@ -1,4 +1,4 @@
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
 
 /** A transaction read an account, or a participant applied a committed write to it. */
 export interface Accessed {

@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
-import type { Timing } from '../../../core/protocol/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
 
 /** Options shared by both commit protocols. */
 export const commitOptions = {

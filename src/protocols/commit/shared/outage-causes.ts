@@ -1,6 +1,6 @@
-import { duration } from '../../../core/base/text/quantities.js';
-import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import { duration } from '../../../core/base/text/quantities.ts';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 const ABANDONED_DECISION =
   "the coordinator used up 'decisionRetries' and abandoned a decision, and a participant stayed in doubt until the end of the run";

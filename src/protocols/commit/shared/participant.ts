@@ -1,16 +1,16 @@
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.js';
-import { acquire, type LockTable, release } from './locks.js';
-import type { Decision, DecisionRequest, Execute, Prepare, ThreePhaseMessage, Vote } from './messages.js';
-import type { CommitOptions } from './options.js';
-import { openingOf, type Partition, partitionOf } from './partition.js';
-import type { AfterImages, Asked, DecisionRecord, ParticipantRecord } from './records.js';
-import { isInDoubt, recoveredWork, type Wait, type Work, workOf } from './work.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { earliestOf, startWaiting, stopWaiting, takeExpired } from './deadlines.ts';
+import { acquire, type LockTable, release } from './locks.ts';
+import type { Decision, DecisionRequest, Execute, Prepare, ThreePhaseMessage, Vote } from './messages.ts';
+import type { CommitOptions } from './options.ts';
+import { openingOf, type Partition, partitionOf } from './partition.ts';
+import type { AfterImages, Asked, DecisionRecord, ParticipantRecord } from './records.ts';
+import { isInDoubt, recoveredWork, type Wait, type Work, workOf } from './work.ts';
 
 /**
  * A participant in an atomic commit protocol. The participant executes its subtransaction under strict two-phase

@@ -1,8 +1,8 @@
-import type { Json, Model, Operation } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { bankPartition } from './bank-partition.js';
-import { listPartition } from './list-partition.js';
-import type { Share } from './shares.js';
+import type { Json, Model, Operation } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { bankPartition } from './bank-partition.ts';
+import { listPartition } from './list-partition.ts';
+import type { Share } from './shares.ts';
 
 /** The value of each account. */
 export type Held = Readonly<Record<string, Json>>;

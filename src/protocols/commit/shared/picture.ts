@@ -1,7 +1,7 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import { transactionName } from '../../../core/base/text/transaction-name.js';
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import { DurableWrites } from '../../../core/models/durable-writes.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import { transactionName } from '../../../core/base/text/transaction-name.ts';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import { DurableWrites } from '../../../core/models/durable-writes.ts';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -10,12 +10,12 @@ import type {
   PicturedMessage,
   PicturedNode,
   PictureText,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.js';
-import type { Vote } from './messages.js';
-import { transactionNarrator } from './narrator.js';
-import type { CoordinatorRecord, ParticipantRecord } from './records.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.ts';
+import type { Vote } from './messages.ts';
+import { transactionNarrator } from './narrator.ts';
+import type { CoordinatorRecord, ParticipantRecord } from './records.ts';
 
 /** Participants report `inDoubt`, and coordinators report `open`. */
 type State = { readonly inDoubt?: readonly TransactionId[]; readonly open?: readonly string[] };

@@ -1,4 +1,4 @@
-import { transactionName } from '../../../core/base/text/transaction-name.js';
+import { transactionName } from '../../../core/base/text/transaction-name.ts';
 import {
   breach,
   type Explainer,
@@ -12,10 +12,10 @@ import {
   routine,
   step,
   wait,
-} from '../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../core/protocol/picture.js';
-import { transactionOf } from './interrupted.js';
-import type { Decision, Execute, Executed, Vote } from './messages.js';
+} from '../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../core/protocol/picture.ts';
+import { transactionOf } from './interrupted.ts';
+import type { Decision, Execute, Executed, Vote } from './messages.ts';
 
 /** Explains the execution, the vote and the decision, which both commit protocols have. */
 export function commitExplainers(context: ExplainerContext): readonly Explainer[] {

@@ -1,6 +1,6 @@
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** The values of the written accounts after a transaction. They are applied at commit and reapplied during recovery. */
 export type AfterImages = Readonly<Record<string, Json>>;

@@ -1,5 +1,5 @@
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** A subtransaction: the reads and changes that one participant performs. */
 export interface Share {

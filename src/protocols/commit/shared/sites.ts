@@ -1,7 +1,7 @@
-import type { World } from '../../../core/sim/world.js';
-import { abortReasons } from './abort-reasons.js';
-import { commitExamples } from './examples.js';
-import { LostCommits } from './properties/lost-commits.js';
+import type { World } from '../../../core/sim/world.ts';
+import { abortReasons } from './abort-reasons.ts';
+import { commitExamples } from './examples.ts';
+import { LostCommits } from './properties/lost-commits.ts';
 
 /** The parts of the protocol definition that two-phase and three-phase commit share. */
 export const commitSites = {

@@ -1,11 +1,11 @@
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Request } from '../../../core/models/client.js';
-import type { Json, Operation } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Waiter } from './deadlines.js';
-import type { Vote } from './messages.js';
-import type { Asked, OpeningRecord } from './records.js';
-import type { Share } from './shares.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Request } from '../../../core/models/client.ts';
+import type { Json, Operation } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Waiter } from './deadlines.ts';
+import type { Vote } from './messages.ts';
+import type { Asked, OpeningRecord } from './records.ts';
+import type { Share } from './shares.ts';
 
 /** The coordinator's timers. `Vote` covers execution and voting, and `Decision` covers the later phases. */
 export type CoordinatorWait = 'Vote' | 'Decision';

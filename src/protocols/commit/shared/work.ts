@@ -1,9 +1,9 @@
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Waiter } from './deadlines.js';
-import type { Execute } from './messages.js';
-import type { Asked, ParticipantRecord } from './records.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Waiter } from './deadlines.ts';
+import type { Execute } from './messages.ts';
+import type { Asked, ParticipantRecord } from './records.ts';
 
 /** The participant's timers, each with its own timeout handler. */
 export type Wait = 'Lock' | 'Prepare' | 'Decision';

@@ -1,9 +1,9 @@
-import type { Outcome } from '../../../core/checkers/atomic-commit.js';
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { participantBugs, textbook } from '../shared/bugs.js';
-import type { Work } from '../shared/work.js';
-import { ThreePhaseParticipant } from './participant.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.ts';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { participantBugs, textbook } from '../shared/bugs.ts';
+import type { Work } from '../shared/work.ts';
+import { ThreePhaseParticipant } from './participant.ts';
 
 /** Skips the PreCommit round of the termination protocol and commits while other participants are still uncertain. */
 class TerminationSkipsPhaseOne extends ThreePhaseParticipant {

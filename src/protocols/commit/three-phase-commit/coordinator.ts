@@ -1,6 +1,6 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Coordinator } from '../shared/coordinator.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Coordinator } from '../shared/coordinator.ts';
 import type {
   Decision,
   DecisionAck,
@@ -9,10 +9,10 @@ import type {
   PreCommitAck,
   State,
   Vote,
-} from '../shared/messages.js';
-import type { CommitOptions } from '../shared/options.js';
-import { takeOut } from '../shared/short-lists.js';
-import type { CoordinatorWait, Transaction } from '../shared/transaction.js';
+} from '../shared/messages.ts';
+import type { CommitOptions } from '../shared/options.ts';
+import { takeOut } from '../shared/short-lists.ts';
+import type { CoordinatorWait, Transaction } from '../shared/transaction.ts';
 
 /**
  * The coordinator of three-phase commit (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, section 7.5). Before

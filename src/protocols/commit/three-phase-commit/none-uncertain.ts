@@ -1,11 +1,11 @@
-import { transactionName } from '../../../core/base/text/transaction-name.js';
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
-import { type PropertyDefinition, reportViolation } from '../../../core/checkers/property.js';
-import { eachOf } from '../../../core/sim/each-of.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { DecisionChecker } from '../shared/properties/decision-checker.js';
-import type { FirmDecision } from '../shared/properties/ledger.js';
-import type { ParticipantRecord } from '../shared/records.js';
+import { transactionName } from '../../../core/base/text/transaction-name.ts';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import { type PropertyDefinition, reportViolation } from '../../../core/checkers/property.ts';
+import { eachOf } from '../../../core/sim/each-of.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { DecisionChecker } from '../shared/properties/decision-checker.ts';
+import type { FirmDecision } from '../shared/properties/ledger.ts';
+import type { ParticipantRecord } from '../shared/records.ts';
 
 /**
  * Checks the invariant that makes the protocol non-blocking: no site commits while an operational participant is

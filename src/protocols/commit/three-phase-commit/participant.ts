@@ -1,6 +1,6 @@
-import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { Request } from '../../../core/models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
+import type { Outcome, TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { Request } from '../../../core/models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
 import type {
   Decision,
   DecisionRequest,
@@ -11,11 +11,11 @@ import type {
   PreCommitAck,
   Prepare,
   State,
-} from '../shared/messages.js';
-import type { CommitOptions } from '../shared/options.js';
-import { Participant } from '../shared/participant.js';
-import { isInDoubt, type Wait, type Work } from '../shared/work.js';
-import { type Answers, type NextStep, nextStep } from './termination.js';
+} from '../shared/messages.ts';
+import type { CommitOptions } from '../shared/options.ts';
+import { Participant } from '../shared/participant.ts';
+import { isInDoubt, type Wait, type Work } from '../shared/work.ts';
+import { type Answers, type NextStep, nextStep } from './termination.ts';
 
 /**
  * A participant in three-phase commit (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, section 7.5). A participant

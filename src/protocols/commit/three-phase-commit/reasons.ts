@@ -1,4 +1,4 @@
-import { transactionName } from '../../../core/base/text/transaction-name.js';
+import { transactionName } from '../../../core/base/text/transaction-name.ts';
 import {
   type Explainer,
   type ExplainerContext,
@@ -10,11 +10,11 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../core/protocol/picture.js';
-import { transactionOf } from '../shared/interrupted.js';
-import type { State, Vote } from '../shared/messages.js';
-import { commitExplainers, decisionIn } from '../shared/reasons.js';
+} from '../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../core/protocol/picture.ts';
+import { transactionOf } from '../shared/interrupted.ts';
+import type { State, Vote } from '../shared/messages.ts';
+import { commitExplainers, decisionIn } from '../shared/reasons.ts';
 
 /** Explains the third phase and the termination protocol. Every other decision is made as in two-phase commit. */
 export function threePhaseExplainers(context: ExplainerContext): readonly Explainer[] {

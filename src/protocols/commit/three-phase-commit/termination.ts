@@ -1,7 +1,7 @@
-import type { Outcome } from '../../../core/checkers/atomic-commit.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { State } from '../shared/messages.js';
-import type { Work } from '../shared/work.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { State } from '../shared/messages.ts';
+import type { Work } from '../shared/work.ts';
 
 /**
  * The state reported by each site during termination. A site that has already decided replies with a Decision instead.

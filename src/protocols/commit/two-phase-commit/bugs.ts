@@ -1,11 +1,11 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { participantBugs, textbook } from '../shared/bugs.js';
-import type { DecisionRequest, Vote } from '../shared/messages.js';
-import type { Transaction } from '../shared/transaction.js';
-import type { Work } from '../shared/work.js';
-import { TwoPhaseCoordinator } from './coordinator.js';
-import { TwoPhaseParticipant } from './participant.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { participantBugs, textbook } from '../shared/bugs.ts';
+import type { DecisionRequest, Vote } from '../shared/messages.ts';
+import type { Transaction } from '../shared/transaction.ts';
+import type { Work } from '../shared/work.ts';
+import { TwoPhaseCoordinator } from './coordinator.ts';
+import { TwoPhaseParticipant } from './participant.ts';
 
 /** Sends the decision before its log record is durable. */
 class DecisionSentBeforeForced extends TwoPhaseCoordinator {

@@ -1,11 +1,11 @@
-import type { Outcome } from '../../../core/checkers/atomic-commit.js';
-import type { Request } from '../../../core/models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Coordinator } from '../shared/coordinator.js';
-import type { Decision, DecisionAck, DecisionRequest, Executed, Vote } from '../shared/messages.js';
-import type { CoordinatorWait, Transaction } from '../shared/transaction.js';
-import type { TwoPhaseOptions } from './options.js';
-import { RetryLimit } from './retry-limit.js';
+import type { Outcome } from '../../../core/checkers/atomic-commit.ts';
+import type { Request } from '../../../core/models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Coordinator } from '../shared/coordinator.ts';
+import type { Decision, DecisionAck, DecisionRequest, Executed, Vote } from '../shared/messages.ts';
+import type { CoordinatorWait, Transaction } from '../shared/transaction.ts';
+import type { TwoPhaseOptions } from './options.ts';
+import { RetryLimit } from './retry-limit.ts';
 
 /**
  * The coordinator of two-phase commit, which commits as soon as all participants have voted yes (Gray & Lamport 2006,

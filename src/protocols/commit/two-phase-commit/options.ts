@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
-import { commitOptions } from '../shared/options.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
+import { commitOptions } from '../shared/options.ts';
 
 export const twoPhaseOptions = {
   ...commitOptions,

@@ -1,9 +1,9 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import type { Decision, DecisionRequest, Execute, Prepare } from '../shared/messages.js';
-import { Participant } from '../shared/participant.js';
-import type { Wait, Work } from '../shared/work.js';
-import type { TwoPhaseOptions } from './options.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import type { Decision, DecisionRequest, Execute, Prepare } from '../shared/messages.ts';
+import { Participant } from '../shared/participant.ts';
+import type { Wait, Work } from '../shared/work.ts';
+import type { TwoPhaseOptions } from './options.ts';
 
 /**
  * A participant in two-phase commit. While in doubt, it can only ask for the outcome and wait (Bernstein, Hadzilacos &

@@ -1,5 +1,5 @@
-import type { TransactionId } from '../../../core/checkers/atomic-commit.js';
-import type { TwoPhaseOptions } from './options.js';
+import type { TransactionId } from '../../../core/checkers/atomic-commit.ts';
+import type { TwoPhaseOptions } from './options.ts';
 
 /**
  * Implements `decisionRetries`, which corresponds to Greenplum's `dtx_phase2_retry_count`. The counts are volatile, so a

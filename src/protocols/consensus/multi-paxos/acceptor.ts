@@ -1,10 +1,10 @@
-import { applyServiceTime } from '../../../core/protocol/process-options.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { withinBounds } from '../../../core/sim/random/distributions.js';
-import { type Ballot, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
-import type { Vote } from '../shared/vote.js';
-import { Learner } from './learner.js';
-import type { Accept, Command, Heartbeat, Prepare, Promised, SlotVote } from './messages.js';
+import { applyServiceTime } from '../../../core/protocol/process-options.ts';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { withinBounds } from '../../../core/sim/random/distributions.ts';
+import { type Ballot, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.ts';
+import type { Vote } from '../shared/vote.ts';
+import { Learner } from './learner.ts';
+import type { Accept, Command, Heartbeat, Prepare, Promised, SlotVote } from './messages.ts';
 
 /**
  * The acceptor for all slots (Paxos Made Simple, sections 2.2 and 3). A single promise covers every slot, and each slot

@@ -1,9 +1,9 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import { ForgetfulCell } from '../../../core/protocol/forgetful-cell.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.js';
-import type { Command, SlotVote } from './messages.js';
-import { MultiPaxos } from './multi-paxos.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import { ForgetfulCell } from '../../../core/protocol/forgetful-cell.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.ts';
+import type { Command, SlotVote } from './messages.ts';
+import { MultiPaxos } from './multi-paxos.ts';
 
 /** Keeps the promised ballot in memory, so a restart loses it. */
 class ReplicaForgetsPromise extends MultiPaxos {

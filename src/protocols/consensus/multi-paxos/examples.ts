@@ -1,4 +1,4 @@
-import { GIVEN_SESSIONS, NO_OP } from '../../../core/models/given-commands.js';
+import { GIVEN_SESSIONS, NO_OP } from '../../../core/models/given-commands.ts';
 import {
   type Cluster,
   type ExamplesDefinition,
@@ -6,13 +6,13 @@ import {
   type OutcomesDefinition,
   type Ruling,
   type ServerView,
-} from '../../../core/protocol/examples.js';
-import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.js';
-import { quorumOf } from '../shared/quorums.js';
-import type { Vote } from '../shared/vote.js';
-import { multiPaxosGiven, REPLICA_FIELDS } from './given.js';
-import type { Command } from './messages.js';
-import { MultiPaxos } from './multi-paxos.js';
+} from '../../../core/protocol/examples.ts';
+import { type Ballot, compareBallots, NO_BALLOT } from '../shared/ballot.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import type { Vote } from '../shared/vote.ts';
+import { multiPaxosGiven, REPLICA_FIELDS } from './given.ts';
+import type { Command } from './messages.ts';
+import { MultiPaxos } from './multi-paxos.ts';
 
 type Votes = Readonly<Record<number, Vote<string>>>;
 

@@ -1,10 +1,10 @@
-import { givenCommand, NO_OP } from '../../../core/models/given-commands.js';
-import type { GivenDefinition, StateFields, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { compareBallots, NO_BALLOT } from '../shared/ballot.js';
-import { brokenByVotes, completeBallots, type GivenBallots, PAXOS_RULES, premisesOf } from '../shared/given-votes.js';
-import type { Vote } from '../shared/vote.js';
-import type { Command } from './messages.js';
+import { givenCommand, NO_OP } from '../../../core/models/given-commands.ts';
+import type { GivenDefinition, StateFields, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { compareBallots, NO_BALLOT } from '../shared/ballot.ts';
+import { brokenByVotes, completeBallots, type GivenBallots, PAXOS_RULES, premisesOf } from '../shared/given-votes.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { Command } from './messages.ts';
 
 interface Written {
   readonly promised?: WrittenBallot;

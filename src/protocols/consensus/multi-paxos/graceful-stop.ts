@@ -1,5 +1,5 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
 
 /**
  * Handles the `stop` fault. The leader names a successor in its heartbeats, and exits once the successor has started a

@@ -1,9 +1,9 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Command, Decided, DecidedRequest, MultiPaxosMessage, Snapshot, SnapshotOfState } from './messages.js';
-import type { MultiPaxosOptions } from './options.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Command, Decided, DecidedRequest, MultiPaxosMessage, Snapshot, SnapshotOfState } from './messages.ts';
+import type { MultiPaxosOptions } from './options.ts';
 
 /**
  * Learns the command chosen in each slot (Paxos Made Simple, section 2.3) and executes the commands in slot order

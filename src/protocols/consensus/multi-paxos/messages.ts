@@ -1,8 +1,8 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Ballot } from '../shared/ballot.js';
-import type { Vote } from '../shared/vote.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Vote } from '../shared/vote.ts';
 
 /** The value of a slot: a client command, or null for a no-op that fills a gap. */
 export type Command = Request | null;

@@ -1,12 +1,12 @@
-import type { Request } from '../../../core/models/client.js';
-import { eachOf } from '../../../core/sim/each-of.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import type { Status } from '../../../core/sim/world.js';
-import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
-import { quorumOf } from '../shared/quorums.js';
-import { highestVote } from '../shared/vote.js';
-import { Acceptor } from './acceptor.js';
-import { GracefulStop } from './graceful-stop.js';
+import type { Request } from '../../../core/models/client.ts';
+import { eachOf } from '../../../core/sim/each-of.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import { highestVote } from '../shared/vote.ts';
+import { Acceptor } from './acceptor.ts';
+import { GracefulStop } from './graceful-stop.ts';
 import type {
   Accepted,
   Command,
@@ -18,7 +18,7 @@ import type {
   Rejected,
   SlotVote,
   Snapshot,
-} from './messages.js';
+} from './messages.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 

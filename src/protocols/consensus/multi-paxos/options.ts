@@ -1,8 +1,8 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import { disconnectOption, serviceTimeOption } from '../../../core/protocol/process-options.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
-import type { Timing } from '../../../core/protocol/timing.js';
-import { quorumOptions } from '../shared/quorums.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import { disconnectOption, serviceTimeOption } from '../../../core/protocol/process-options.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
+import { quorumOptions } from '../shared/quorums.ts';
 
 export const multiPaxosOptions = {
   leaderTimeout: {

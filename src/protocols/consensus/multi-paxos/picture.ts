@@ -1,21 +1,21 @@
-import { electionNarrator } from '../../../core/protocol/narrators.js';
+import { electionNarrator } from '../../../core/protocol/narrators.ts';
 import type {
   ClusterPainter,
   ClusterPicture,
   PictureContext,
   PicturedEvent,
   PicturedNode,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
 import {
   COMMAND_LEGEND,
   entryOfCommand,
   NOT_SYNCED,
   NOT_SYNCED_LEGEND,
-} from '../../../core/protocol/picture-labels.js';
-import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.js';
-import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
+} from '../../../core/protocol/picture-labels.ts';
+import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.ts';
+import type { Narrator, NarratorContext } from '../../../core/protocol/step-caption.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
 import {
   ballotNotation,
   cellsOf,
@@ -27,7 +27,7 @@ import {
   type NamedBallot,
   type Proposal,
   VoteCount,
-} from '../shared/picture.js';
+} from '../shared/picture.ts';
 
 type State = { readonly ballot: NamedBallot | null; readonly chosen: number };
 

@@ -10,13 +10,13 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../core/protocol/picture.js';
-import { describeCommand } from '../../../core/protocol/picture-labels.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
-import { ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.js';
-import { quorumOf } from '../shared/quorums.js';
-import type { Command } from './messages.js';
+} from '../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../core/protocol/picture.ts';
+import { describeCommand } from '../../../core/protocol/picture-labels.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
+import { ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import type { Command } from './messages.ts';
 
 type NamedVote = { readonly ballot: NamedBallot; readonly value: Command };
 /** The fields of the messages. Each type of message has some of them. */

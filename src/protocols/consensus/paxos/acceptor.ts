@@ -1,8 +1,8 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Ballot, compareBallots, epochOf, NO_BALLOT } from '../shared/ballot.js';
-import type { Vote } from '../shared/vote.js';
-import { Learner } from './learner.js';
-import type { Accept, Prepare } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Ballot, compareBallots, epochOf, NO_BALLOT } from '../shared/ballot.ts';
+import type { Vote } from '../shared/vote.ts';
+import { Learner } from './learner.ts';
+import type { Accept, Prepare } from './messages.ts';
 
 /** An acceptor (Paxos Made Simple, section 2.2) remembers its promise and its vote "even if it fails and then restarts". */
 export abstract class Acceptor extends Learner {

@@ -4,12 +4,12 @@ import type {
   OutcomesDefinition,
   Ruling,
   ServerView,
-} from '../../../core/protocol/examples.js';
-import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
-import { quorumOf } from '../shared/quorums.js';
-import type { Vote } from '../shared/vote.js';
-import { ACCEPTOR_FIELDS, paxosGiven, plays } from './given.js';
-import { type PaxosOptions, proposalOf, proposes } from './options.js';
+} from '../../../core/protocol/examples.ts';
+import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../shared/ballot.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import type { Vote } from '../shared/vote.ts';
+import { ACCEPTOR_FIELDS, paxosGiven, plays } from './given.ts';
+import { type PaxosOptions, proposalOf, proposes } from './options.ts';
 
 function votesIn(servers: readonly ServerView[]): readonly Vote<string>[] {
   return servers.map(({ accepted }) => accepted as Vote<string> | null).filter((vote) => vote !== null);

@@ -4,9 +4,9 @@ import type {
   StateFields,
   WrittenBallot,
   WrittenVote,
-} from '../../../core/protocol/examples.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { NO_BALLOT } from '../shared/ballot.js';
+} from '../../../core/protocol/examples.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { NO_BALLOT } from '../shared/ballot.ts';
 import {
   type BrokenInvariant,
   ballotInWords,
@@ -17,8 +17,8 @@ import {
   historyOfVotes,
   PAXOS_RULES,
   premisesOf,
-} from '../shared/given-votes.js';
-import type { Vote } from '../shared/vote.js';
+} from '../shared/given-votes.ts';
+import type { Vote } from '../shared/vote.ts';
 
 interface Written {
   readonly promised?: WrittenBallot;

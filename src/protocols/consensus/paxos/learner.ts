@@ -1,8 +1,8 @@
-import type { NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import { quorumOf } from '../shared/quorums.js';
-import type { Decided, PaxosMessage } from './messages.js';
-import type { PaxosOptions } from './options.js';
+import type { NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import type { Decided, PaxosMessage } from './messages.ts';
+import type { PaxosOptions } from './options.ts';
 
 /**
  * The learner (Paxos Made Simple, section 2.3). The learned value is not persisted, because it can be learned again.

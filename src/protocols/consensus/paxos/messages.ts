@@ -1,5 +1,5 @@
-import type { Ballot } from '../shared/ballot.js';
-import type { Vote } from '../shared/vote.js';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Vote } from '../shared/vote.ts';
 
 /** Phase 1a. The proposer asks the acceptor to promise not to vote in lower ballots, and to report its latest vote. */
 export interface Prepare {

@@ -1,6 +1,6 @@
-import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.js';
-import { countOf, type Poll, type PollRule, Polls } from '../../../core/protocol/polls.js';
-import type { Narrator, NarratorContext, StepCaption } from '../../../core/protocol/step-caption.js';
+import type { PicturedEvent, PicturedMessage } from '../../../core/protocol/picture.ts';
+import { countOf, type Poll, type PollRule, Polls } from '../../../core/protocol/polls.ts';
+import type { Narrator, NarratorContext, StepCaption } from '../../../core/protocol/step-caption.ts';
 import {
   ballotNotation,
   describeChoice,
@@ -8,8 +8,8 @@ import {
   isChosen,
   type NamedBallot,
   VoteCount,
-} from '../shared/picture.js';
-import { quorumOf } from '../shared/quorums.js';
+} from '../shared/picture.ts';
+import { quorumOf } from '../shared/quorums.ts';
 
 type NamedVote = { readonly ballot: NamedBallot; readonly value: string };
 

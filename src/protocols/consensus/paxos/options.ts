@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { Timing } from '../../../core/protocol/timing.js';
-import { quorumOptions } from '../shared/quorums.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
+import { quorumOptions } from '../shared/quorums.ts';
 
 export const paxosOptions = {
   proposers: {

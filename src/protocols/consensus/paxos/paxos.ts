@@ -1,10 +1,10 @@
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import type { Status } from '../../../core/sim/world.js';
-import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
-import { highestVote, type Vote } from '../shared/vote.js';
-import { Acceptor } from './acceptor.js';
-import type { Accepted, PaxosMessage, Promised, Rejected } from './messages.js';
-import { proposalOf } from './options.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.ts';
+import { highestVote, type Vote } from '../shared/vote.ts';
+import { Acceptor } from './acceptor.ts';
+import type { Accepted, PaxosMessage, Promised, Rejected } from './messages.ts';
+import { proposalOf } from './options.ts';
 
 type Phase = 'idle' | 'preparing' | 'accepting';
 

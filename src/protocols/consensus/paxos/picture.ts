@@ -1,5 +1,5 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import { DurableWrites } from '../../../core/models/durable-writes.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import { DurableWrites } from '../../../core/models/durable-writes.ts';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -7,11 +7,11 @@ import type {
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.js';
-import { Polls, pollNotes } from '../../../core/protocol/polls.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../../core/protocol/picture-labels.ts';
+import { Polls, pollNotes } from '../../../core/protocol/polls.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
 import {
   ballotNotation,
   cellsOf,
@@ -21,9 +21,9 @@ import {
   type NamedBallot,
   type Proposal,
   VoteCount,
-} from '../shared/picture.js';
-import { quorumOf } from '../shared/quorums.js';
-import { PHASE_1, PHASE_2, paxosNarrators } from './narrators.js';
+} from '../shared/picture.ts';
+import { quorumOf } from '../shared/quorums.ts';
+import { PHASE_1, PHASE_2, paxosNarrators } from './narrators.ts';
 
 type State = {
   readonly phase: 'idle' | 'preparing' | 'accepting';

@@ -10,11 +10,11 @@ import {
   type Reason,
   routine,
   step,
-} from '../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../core/protocol/picture.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
-import { type BallotOrder, ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.js';
-import { quorumOf } from '../shared/quorums.js';
+} from '../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../core/protocol/picture.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
+import { type BallotOrder, ballotOrderOf, formatBallot, type NamedBallot } from '../shared/picture.ts';
+import { quorumOf } from '../shared/quorums.ts';
 
 type NamedVote = { readonly ballot: NamedBallot; readonly value: string };
 /** The fields of Paxos's messages. Each type of message has some of them. */

@@ -1,11 +1,11 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import { largestReachedAmong, majorityOf } from '../../../core/protocol/quorum.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import { eachOf } from '../../../core/sim/each-of.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { type Host, Node } from '../../../core/sim/node.js';
-import { withinBounds } from '../../../core/sim/random/distributions.js';
-import type { Status } from '../../../core/sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import { largestReachedAmong, majorityOf } from '../../../core/protocol/quorum.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import { eachOf } from '../../../core/sim/each-of.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { type Host, Node } from '../../../core/sim/node.ts';
+import { withinBounds } from '../../../core/sim/random/distributions.ts';
+import type { Status } from '../../../core/sim/world.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -14,9 +14,9 @@ import type {
   RaftMessage,
   RequestVote,
   RequestVoteReply,
-} from './messages.js';
-import type { RaftOptions } from './options.js';
-import { newProgress, type Progress } from './progress.js';
+} from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import { newProgress, type Progress } from './progress.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader' | 'idle';
 

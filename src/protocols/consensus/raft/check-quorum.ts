@@ -1,7 +1,7 @@
-import { largestReachedBy } from '../../../core/protocol/quorum.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { RequestVote } from './messages.js';
+import { largestReachedBy } from '../../../core/protocol/quorum.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { RequestVote } from './messages.ts';
 
 /**
  * Implements the CheckQuorum extension. A leader that loses contact with a majority steps down and stops naming itself

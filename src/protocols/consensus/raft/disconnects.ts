@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
 
 /**
  * Implements the `failoverOnDisconnect` option. If the leader closes its connection, a follower skips the minimum

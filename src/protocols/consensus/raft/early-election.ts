@@ -1,4 +1,4 @@
-import type { Raft } from './raft.js';
+import type { Raft } from './raft.ts';
 
 /** A server that joins a running cluster still has time to hear from its leader. */
 const HEARTBEATS_LEFT = 2;

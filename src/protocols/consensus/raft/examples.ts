@@ -1,12 +1,12 @@
-import type { Cluster, ExamplesDefinition, Ruling, ServerView } from '../../../core/protocol/examples.js';
-import { nextLeader } from '../../../core/protocol/examples.js';
-import { NO_PRIORITY } from '../../../core/protocol/process-options.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import { raftGiven } from './given/index.js';
-import { isMoreUpToDate, type Terms } from './given/logs.js';
-import type { Entry } from './messages.js';
-import type { RaftOptions } from './options.js';
-import { priorityOf, skippedElections } from './priority.js';
+import type { Cluster, ExamplesDefinition, Ruling, ServerView } from '../../../core/protocol/examples.ts';
+import { nextLeader } from '../../../core/protocol/examples.ts';
+import { NO_PRIORITY } from '../../../core/protocol/process-options.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import { raftGiven } from './given/index.ts';
+import { isMoreUpToDate, type Terms } from './given/logs.ts';
+import type { Entry } from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import { priorityOf, skippedElections } from './priority.ts';
 
 function optionsIn({ ownOptions = [] }: Cluster): readonly RaftOptions[] {
   return ownOptions as readonly object[] as readonly RaftOptions[];

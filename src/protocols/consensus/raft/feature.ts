@@ -1,6 +1,6 @@
-import type { Host } from '../../../core/sim/node.js';
-import type { RaftOptions } from './options.js';
-import type { Raft } from './raft.js';
+import type { Host } from '../../../core/sim/node.ts';
+import type { RaftOptions } from './options.ts';
+import type { Raft } from './raft.ts';
 
 /**
  * Base class for extensions to the algorithm in Figure 2. Each extension has its own state, messages and timers, and

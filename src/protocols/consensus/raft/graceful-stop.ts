@@ -1,5 +1,5 @@
-import { Feature } from './feature.js';
-import { mayLead } from './priority.js';
+import { Feature } from './feature.ts';
+import { mayLead } from './priority.ts';
 
 /** Handles the `stop` fault. A leader transfers leadership before it exits (thesis, section 3.10). */
 export class GracefulStop extends Feature {

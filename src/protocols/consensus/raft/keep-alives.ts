@@ -1,7 +1,7 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { NO_ROUND } from './basic-raft.js';
-import { Feature } from './feature.js';
-import type { AppendEntries, AppendEntriesReply, RaftMessage } from './messages.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { NO_ROUND } from './basic-raft.ts';
+import { Feature } from './feature.ts';
+import type { AppendEntries, AppendEntriesReply, RaftMessage } from './messages.ts';
 
 /**
  * Implements `heartbeatsWaitForDisk: false`, as in hashicorp/raft, whose heartbeats have their own goroutine. While a

@@ -1,9 +1,9 @@
-import type { ClusterScale } from '../../../core/protocol/definition.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { withinBounds } from '../../../core/sim/random/distributions.js';
-import { Feature } from './feature.js';
-import type { InstallSnapshotReply, Snapshot } from './messages.js';
-import type { RaftOptions } from './options.js';
+import type { ClusterScale } from '../../../core/protocol/definition.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { withinBounds } from '../../../core/sim/random/distributions.ts';
+import { Feature } from './feature.ts';
+import type { InstallSnapshotReply, Snapshot } from './messages.ts';
+import type { RaftOptions } from './options.ts';
 
 /** A snapshot that a leader is sending to one follower, and the chunk that is in flight. */
 export interface Outgoing {

@@ -1,9 +1,9 @@
-import { isReflectedIn, type Reconfigure } from '../../../core/sim/membership.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { AppendEntriesReply, Entry } from './messages.js';
-import { mayLead } from './priority.js';
-import { newProgress } from './progress.js';
+import { isReflectedIn, type Reconfigure } from '../../../core/sim/membership.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { AppendEntriesReply, Entry } from './messages.ts';
+import { mayLead } from './priority.ts';
+import { newProgress } from './progress.ts';
 
 /** The cluster membership that takes effect at a log index. */
 export interface Configuration {

@@ -1,12 +1,12 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
 import {
   disconnectOption,
   heartbeatDiskOption,
   priorityOption,
   serviceTimeOption,
-} from '../../../core/protocol/process-options.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
-import type { Timing } from '../../../core/protocol/timing.js';
+} from '../../../core/protocol/process-options.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
 
 const textbook = {
   kind: 'flag',

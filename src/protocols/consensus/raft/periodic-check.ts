@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
 
 /**
  * Implements `leaderCheck: periodic`, as in hashicorp/raft (`runFollower` and `requestVote` in raft.go). Heartbeats do

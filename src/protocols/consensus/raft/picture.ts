@@ -1,10 +1,10 @@
-import { electionNarrator, replicationNarrator } from '../../../core/protocol/narrators.js';
-import type { EntryLabel, MessageLabel, PictureContext, PicturedMessage } from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { answered, colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.js';
-import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.js';
-import { BasicRaft } from './basic-raft.js';
-import type { Entry } from './messages.js';
+import { electionNarrator, replicationNarrator } from '../../../core/protocol/narrators.ts';
+import type { EntryLabel, MessageLabel, PictureContext, PicturedMessage } from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { answered, colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.ts';
+import { type PollRule, Polls, pollNotes } from '../../../core/protocol/polls.ts';
+import { BasicRaft } from './basic-raft.ts';
+import type { Entry } from './messages.ts';
 
 type State = { readonly term: number; readonly commitIndex: number };
 

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { AppendEntries, AppendEntriesReply } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 
 /**
  * Pipelining (thesis, section 10.2.2), enabled by the `pipeline` option: "the leader treats the next index for each

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { PreVote, PreVoteReply } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { PreVote, PreVoteReply } from './messages.ts';
 
 /**
  * PreVote (thesis, section 9.6). A server increments its term only after a majority has indicated that it would vote

@@ -1,13 +1,13 @@
-import type { Reply } from '../../../core/models/client.js';
-import { isBuiltInOption } from '../../../core/protocol/built-in.js';
-import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
-import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { AppendEntriesReply, RaftMessage } from './messages.js';
-import type { RaftOptions } from './options.js';
-import type { Progress } from './progress.js';
-import type { Raft } from './raft.js';
+import type { Reply } from '../../../core/models/client.ts';
+import { isBuiltInOption } from '../../../core/protocol/built-in.ts';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.ts';
+import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { AppendEntriesReply, RaftMessage } from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import type { Progress } from './progress.ts';
+import type { Raft } from './raft.ts';
 
 /** With each election timeout, the target falls by a fifth, and by at least 10 (NuRaft's `decay_target_priority`). */
 const DECAY_DIVISOR = 5;

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Outgoing } from './large-snapshots.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Outgoing } from './large-snapshots.ts';
 
 /**
  * The leader's replication state for one server (Figure 2, "Volatile state on leaders"). In the leader's own record,

@@ -1,7 +1,7 @@
-import type { Request } from '../../../core/models/client.js';
-import { largestReachedAmong } from '../../../core/protocol/quorum.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
+import type { Request } from '../../../core/models/client.ts';
+import { largestReachedAmong } from '../../../core/protocol/quorum.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
 
 /** A read that bypasses the log. */
 interface PendingRead {

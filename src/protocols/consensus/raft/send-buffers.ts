@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { AppendEntries, RaftMessage } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { AppendEntries, RaftMessage } from './messages.ts';
 
 /**
  * Keeps a leader from repeating data that a link with limited bandwidth is still transmitting. Each copy would delay

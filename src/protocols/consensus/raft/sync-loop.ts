@@ -1,7 +1,7 @@
-import type { Reply } from '../../../core/models/client.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { RaftMessage } from './messages.js';
+import type { Reply } from '../../../core/models/client.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { RaftMessage } from './messages.ts';
 
 /**
  * Implements `leaderSync: parallel`, as in the loop of etcd's `raftNode.start`. A leader sends new entries and then

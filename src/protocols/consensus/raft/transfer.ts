@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Feature } from './feature.js';
-import type { TimeoutNow } from './messages.js';
-import { mayLead } from './priority.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Feature } from './feature.ts';
+import type { TimeoutNow } from './messages.ts';
+import { mayLead } from './priority.ts';
 
 /**
  * Leadership transfer (thesis, section 3.10). The leader brings the target up to date and then instructs it to start an

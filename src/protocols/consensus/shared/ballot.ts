@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/sim/message.js';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /**
  * A proposal number. Ballots are totally ordered, and the node ID makes them unique ("different proposers choose their

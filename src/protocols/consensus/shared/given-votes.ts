@@ -1,8 +1,8 @@
-import type { Cluster, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from './ballot.js';
-import { quorumOf } from './quorums.js';
-import { highestVote, type Vote } from './vote.js';
+import type { Cluster, WrittenBallot, WrittenVote } from '../../../core/protocol/examples.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from './ballot.ts';
+import { quorumOf } from './quorums.ts';
+import { highestVote, type Vote } from './vote.ts';
 
 /** The built-in acceptors follow this rule. In the paper, only a prepare request raises the promise. */
 const VOTE_IS_PROMISE = 'accepting a ballot also promises it';

@@ -1,5 +1,5 @@
-import type { Ballot } from './ballot.js';
-import type { Value, Vote } from './vote.js';
+import type { Ballot } from './ballot.ts';
+import type { Value, Vote } from './vote.ts';
 
 /** Reports the value that a proposer intends to propose. */
 export type Proposes = { readonly kind: 'paxos:propose'; readonly value: string };

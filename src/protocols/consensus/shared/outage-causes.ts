@@ -1,5 +1,5 @@
-import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** What blocks a protocol that needs a quorum for an election or a ballot. */
 export const consensusOutageCauses: OutageCauses = {

@@ -1,17 +1,17 @@
-import type { Request } from '../../../core/models/client.js';
-import { DurableWrites } from '../../../core/models/durable-writes.js';
+import type { Request } from '../../../core/models/client.ts';
+import { DurableWrites } from '../../../core/models/durable-writes.ts';
 import type {
   ClusterPicture,
   PictureContext,
   PicturedEvent,
   PicturedNode,
   PictureText,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { answered, describeCommand, NOT_SYNCED } from '../../../core/protocol/picture-labels.js';
-import { ballotOfEpoch } from './ballot.js';
-import { quorumOf } from './quorums.js';
-import { nameOfValue, type Value } from './vote.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { answered, describeCommand, NOT_SYNCED } from '../../../core/protocol/picture-labels.ts';
+import { ballotOfEpoch } from './ballot.ts';
+import { quorumOf } from './quorums.ts';
+import { nameOfValue, type Value } from './vote.ts';
 
 /** A ballot as it appears in a trace, with the proposer's name in place of its ID. */
 export type NamedBallot = { readonly round: number; readonly node: string };

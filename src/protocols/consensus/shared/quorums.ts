@@ -1,6 +1,6 @@
-import type { Fields } from '../../../core/options/fields.js';
-import type { Surroundings } from '../../../core/protocol/definition.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
+import type { Fields } from '../../../core/options/fields.ts';
+import type { Surroundings } from '../../../core/protocol/definition.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
 
 type Options = { readonly phase1Quorum?: unknown; readonly phase2Quorum?: unknown };
 

@@ -1,5 +1,5 @@
-import type { Request } from '../../../core/models/client.js';
-import { type Ballot, compareBallots } from './ballot.js';
+import type { Request } from '../../../core/models/client.ts';
+import { type Ballot, compareBallots } from './ballot.ts';
 
 /** A proposed value: a proposer's string, a client command, or null for a no-op that fills a gap. */
 export type Value = string | Request | null;

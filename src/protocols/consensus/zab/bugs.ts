@@ -1,6 +1,6 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NewLeader, Recency } from './messages.js';
-import { Zab } from './zab.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NewLeader, Recency } from './messages.ts';
+import { Zab } from './zab.ts';
 
 /** Acknowledges the new leader without waiting for the disk sync. */
 class AcknowledgesBeforeDurable extends Zab {

@@ -1,9 +1,9 @@
-import type { Reply } from '../../../core/models/client.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Notification, Recency, SnapshotOfState, Transaction, Vote, ZabMessage, Zxid } from './messages.js';
-import type { ZabOptions } from './options.js';
+import type { Reply } from '../../../core/models/client.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Notification, Recency, SnapshotOfState, Transaction, Vote, ZabMessage, Zxid } from './messages.ts';
+import type { ZabOptions } from './options.ts';
 
 /** The first interval of `electionBackoff` if `finalizeWait` is shorter. */
 const LEAST_BACKOFF_US = 1000;

@@ -1,6 +1,6 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Json } from '../../../core/models/model.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** A transaction ID, consisting of the primary's epoch and the transaction's index in the history. */
 export interface Zxid {

@@ -1,7 +1,7 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import { serviceTimeOption } from '../../../core/protocol/process-options.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
-import type { Timing } from '../../../core/protocol/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import { serviceTimeOption } from '../../../core/protocol/process-options.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
 
 /** The option names follow ZooKeeper. The default times are much shorter than ZooKeeper's and have different ratios. */
 export const zabOptions = {

@@ -1,6 +1,6 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.js';
-import type { Transaction } from './messages.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { colouredBy, describeCommand, entryOfEpoch } from '../../../core/protocol/picture-labels.ts';
+import type { Transaction } from './messages.ts';
 
 export const zabPicture: PictureDefinition<{ readonly committed: number }> = {
   epochName: 'epoch',

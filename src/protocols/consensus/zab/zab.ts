@@ -1,10 +1,10 @@
-import type { Reply, Request, Result } from '../../../core/models/client.js';
-import { applyServiceTime } from '../../../core/protocol/process-options.js';
-import { largestReachedBy } from '../../../core/protocol/quorum.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import type { Status } from '../../../core/sim/world.js';
-import { compareZxids, Election } from './election.js';
+import type { Reply, Request, Result } from '../../../core/models/client.ts';
+import { applyServiceTime } from '../../../core/protocol/process-options.ts';
+import { largestReachedBy } from '../../../core/protocol/quorum.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { compareZxids, Election } from './election.ts';
 import type {
   Ack,
   AckEpoch,
@@ -23,7 +23,7 @@ import type {
   Transaction,
   ZabMessage,
   Zxid,
-} from './messages.js';
+} from './messages.ts';
 
 export type ZabTimer = 'Shout' | 'Finalize' | 'Retry' | 'Patience' | 'Tick';
 

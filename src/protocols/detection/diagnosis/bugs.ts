@@ -1,7 +1,7 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Passed } from './messages.js';
-import { Unit } from './unit.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Passed } from './messages.ts';
+import { Unit } from './unit.ts';
 
 /** Trusts every test result, as if no tester were faulty. */
 class TrustsEveryTester extends Unit {

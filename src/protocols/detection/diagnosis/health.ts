@@ -1,6 +1,6 @@
-import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
 
 /** The part of a run's context that properties and metrics have in common. */
 interface KnownRun {

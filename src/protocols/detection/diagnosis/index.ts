@@ -1,17 +1,17 @@
-import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import type { Surroundings } from '../../../core/protocol/definition.js';
-import { trustedAgain } from '../shared/suspicions.js';
-import { diagnosisBugs } from './bugs.js';
-import { diagnosisLies } from './lies.js';
-import type { DiagnosisMessage } from './messages.js';
-import { rounds } from './metrics.js';
-import { type DiagnosisOptions, diagnosisOptions, diagnosisTiming, roundLength } from './options.js';
-import { diagnosisPicture } from './picture.js';
-import { complete, correct } from './properties.js';
-import { minorityOf } from './syndrome.js';
-import { Unit } from './unit.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.ts';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import type { Surroundings } from '../../../core/protocol/definition.ts';
+import { trustedAgain } from '../shared/suspicions.ts';
+import { diagnosisBugs } from './bugs.ts';
+import { diagnosisLies } from './lies.ts';
+import type { DiagnosisMessage } from './messages.ts';
+import { rounds } from './metrics.ts';
+import { type DiagnosisOptions, diagnosisOptions, diagnosisTiming, roundLength } from './options.ts';
+import { diagnosisPicture } from './picture.ts';
+import { complete, correct } from './properties.ts';
+import { minorityOf } from './syndrome.ts';
+import { Unit } from './unit.ts';
 
 function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency, isLossy }: Surroundings) {
   const { wait, testers } = options as DiagnosisOptions;

@@ -1,6 +1,6 @@
-import type { Liar } from '../../../core/sim/lie.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { DiagnosisMessage, Found, Passed } from './messages.js';
+import type { Liar } from '../../../core/sim/lie.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { DiagnosisMessage, Found, Passed } from './messages.ts';
 
 /**
  * Corrupts a message. Tests are assumed to detect every fault, so the Byzantine node's own test output always differs

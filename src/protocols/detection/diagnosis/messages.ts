@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/sim/message.js';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** A node's output for the test job of a round. */
 export type Result = number;

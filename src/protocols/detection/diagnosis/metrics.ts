@@ -1,9 +1,9 @@
-import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
-import type { Hears } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import { Health } from './health.js';
-import type { Verdict } from './messages.js';
+import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import type { Hears } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { Health } from './health.ts';
+import type { Verdict } from './messages.ts';
 
 type Name = 'tests-per-round' | 'rounds-to-know';
 

@@ -1,6 +1,6 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { Timing } from '../../../core/protocol/timing.js';
-import type { Microseconds } from '../../../core/sim/message.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
 
 export const diagnosisOptions = {
   model: {

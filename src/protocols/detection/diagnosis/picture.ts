@@ -1,5 +1,5 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { SuspicionPainter, suspicionLabel } from '../shared/picture.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { SuspicionPainter, suspicionLabel } from '../shared/picture.ts';
 
 export const diagnosisPicture: PictureDefinition<{ readonly named: readonly string[] }> = {
   timers: ['Round'],

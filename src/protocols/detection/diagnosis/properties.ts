@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../core/sim/message.js';
-import { Health, roundsToKnow } from './health.js';
-import type { Findings, Verdict } from './messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../core/sim/message.ts';
+import { Health, roundsToKnow } from './health.ts';
+import type { Findings, Verdict } from './messages.ts';
 
 /** The arrival time of a Findings message and the nodes that it covers. */
 interface Heard {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Found } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Found } from './messages.ts';
 
 /** All test results of a round, keyed by tester. Results from faulty testers are arbitrary. */
 export type Syndrome = ReadonlyMap<NodeId, Found>;

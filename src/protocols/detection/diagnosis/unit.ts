@@ -1,11 +1,11 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { Suspicions } from '../shared/suspicions.js';
-import type { Answer, DiagnosisMessage, Findings, Found, Passed, Result, Test, Verdict } from './messages.js';
-import { type DiagnosisOptions, roundLength } from './options.js';
-import { faultyBy, minorityOf } from './syndrome.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { Suspicions } from '../shared/suspicions.ts';
+import type { Answer, DiagnosisMessage, Findings, Found, Passed, Result, Test, Verdict } from './messages.ts';
+import { type DiagnosisOptions, roundLength } from './options.ts';
+import { faultyBy, minorityOf } from './syndrome.ts';
 
 /** One of n units that test each other. Any unit may be faulty and report arbitrary results. */
 export class Unit

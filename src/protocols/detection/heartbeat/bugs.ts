@@ -1,6 +1,6 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import { HeartbeatDetector } from './heartbeat.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { HeartbeatDetector } from './heartbeat.ts';
 
 /** Uses one fiftieth of the configured `shift` or `timeout`, so many heartbeats miss their deadline. */
 class TimeoutTooShort extends HeartbeatDetector {

@@ -1,11 +1,11 @@
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { Suspicions } from '../shared/suspicions.js';
-import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.js';
-import type { HeartbeatOptions } from './options.js';
-import { PingGaps } from './ping-gaps.js';
-import { RestartingTimeouts } from './restarting-timeouts.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { Suspicions } from '../shared/suspicions.ts';
+import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.ts';
+import type { HeartbeatOptions } from './options.ts';
+import { PingGaps } from './ping-gaps.ts';
+import { RestartingTimeouts } from './restarting-timeouts.ts';
 
 /**
  * The NFD-S failure detector (Chen, Toueg & Aguilera, "On the Quality of Service of Failure Detectors", 2002, Figure

@@ -1,14 +1,14 @@
-import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import { detectorPicture } from '../shared/picture.js';
-import { trustedAgain } from '../shared/suspicions.js';
-import { heartbeatBugs } from './bugs.js';
-import { HeartbeatDetector } from './heartbeat.js';
-import type { HeartbeatMessage } from './messages.js';
-import { heartbeatNarrator } from './narrator.js';
-import { DEFAULT_SHIFT_MS, type HeartbeatOptions, heartbeatOptions, heartbeatTiming } from './options.js';
-import { heartbeatExplainers } from './reasons.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.ts';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import { detectorPicture } from '../shared/picture.ts';
+import { trustedAgain } from '../shared/suspicions.ts';
+import { heartbeatBugs } from './bugs.ts';
+import { HeartbeatDetector } from './heartbeat.ts';
+import type { HeartbeatMessage } from './messages.ts';
+import { heartbeatNarrator } from './narrator.ts';
+import { DEFAULT_SHIFT_MS, type HeartbeatOptions, heartbeatOptions, heartbeatTiming } from './options.ts';
+import { heartbeatExplainers } from './reasons.ts';
 
 /** The timeout of the plain detector, or null for NFD-S. */
 function timeoutOf(options: Readonly<Record<string, unknown>>): number | null {

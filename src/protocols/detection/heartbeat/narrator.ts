@@ -1,5 +1,5 @@
-import type { PicturedMessage } from '../../../core/protocol/picture.js';
-import type { Narrator } from '../../../core/protocol/step-caption.js';
+import type { PicturedMessage } from '../../../core/protocol/picture.ts';
+import type { Narrator } from '../../../core/protocol/step-caption.ts';
 
 /** Two messages show the period, and later ones repeat it. */
 const CAPTIONED_MESSAGES = 2;

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { Suspicions } from '../shared/suspicions.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { Suspicions } from '../shared/suspicions.ts';
 
 /**
  * The plain heartbeat detector, which suspects a peer that has been silent for a timeout. It measures only intervals on

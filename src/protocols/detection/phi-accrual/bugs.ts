@@ -1,8 +1,8 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import { AccrualDetector } from '../shared/accrual-detector.js';
-import { type ArrivalWindow, deviationOf } from '../shared/arrival-window.js';
-import { PhiAccrual } from './phi-accrual.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { AccrualDetector } from '../shared/accrual-detector.ts';
+import { type ArrivalWindow, deviationOf } from '../shared/arrival-window.ts';
+import { PhiAccrual } from './phi-accrual.ts';
 
 /** Records the gap caused by an outage as a normal interval. */
 class OutageInWindow extends PhiAccrual {

@@ -1,12 +1,12 @@
-import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import { AccrualDetector } from '../shared/accrual-detector.js';
-import { detectorPicture } from '../shared/picture.js';
-import { phiAccrualBugs } from './bugs.js';
-import type { Heartbeat } from './messages.js';
-import { type PhiAccrualOptions, phiAccrualOptions, phiAccrualTiming } from './options.js';
-import { PhiAccrual } from './phi-accrual.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.ts';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import { AccrualDetector } from '../shared/accrual-detector.ts';
+import { detectorPicture } from '../shared/picture.ts';
+import { phiAccrualBugs } from './bugs.ts';
+import type { Heartbeat } from './messages.ts';
+import { type PhiAccrualOptions, phiAccrualOptions, phiAccrualTiming } from './options.ts';
+import { PhiAccrual } from './phi-accrual.ts';
 
 /** The silence after which a regular sender is suspected, and one more period for the delay of a message. */
 function recoversWithinUs(options: Readonly<Record<string, unknown>>): number {

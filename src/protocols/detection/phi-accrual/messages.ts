@@ -1,4 +1,4 @@
-import type { Microseconds } from '../../../core/sim/message.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
 
 /** A periodic message that shows that the sender is alive. */
 export interface Heartbeat {

@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { Timing } from '../../../core/protocol/timing.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
 
 export const phiAccrualOptions = {
   period: { kind: 'duration', default: '100ms', positive: true, about: 'interval between heartbeats' },

@@ -1,9 +1,9 @@
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { AccrualDetector } from '../shared/accrual-detector.js';
-import type { Heartbeat } from './messages.js';
-import type { PhiAccrualOptions } from './options.js';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { AccrualDetector } from '../shared/accrual-detector.ts';
+import type { Heartbeat } from './messages.ts';
+import type { PhiAccrualOptions } from './options.ts';
 
 /**
  * The φ accrual failure detector (Hayashibara, Défago, Yared & Katayama 2004), with every node monitoring every other

@@ -1,8 +1,8 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import { type ArrivalWindow, deviationOf, deviationsAt, meanInterval } from './arrival-window.js';
-import { type ArrivalOptions, Arrivals } from './arrivals.js';
-import { trustedAgain } from './suspicions.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { type ArrivalWindow, deviationOf, deviationsAt, meanInterval } from './arrival-window.ts';
+import { type ArrivalOptions, Arrivals } from './arrivals.ts';
+import { trustedAgain } from './suspicions.ts';
 
 /** Settings of the φ accrual detector. */
 export interface AccrualOptions extends ArrivalOptions {

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { exponential, normalQuantile } from '../../../core/sim/random/exact-math.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { exponential, normalQuantile } from '../../../core/sim/random/exact-math.ts';
 
 /** Precedes every send time, including those of a node that starts before time 0. */
 const NONE_SENT = Number.MIN_SAFE_INTEGER;

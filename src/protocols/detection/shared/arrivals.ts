@@ -1,7 +1,7 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import { type ArrivalWindow, addInterval, openWindow } from './arrival-window.js';
-import { Suspicions } from './suspicions.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { type ArrivalWindow, addInterval, openWindow } from './arrival-window.ts';
+import { Suspicions } from './suspicions.ts';
 
 /** Settings for sampling heartbeat arrivals. */
 export interface ArrivalOptions {

@@ -1,4 +1,4 @@
-import { plural } from '../../../core/base/text/quantities.js';
+import { plural } from '../../../core/base/text/quantities.ts';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -6,9 +6,9 @@ import type {
   PicturedEvent,
   PicturedNode,
   PictureText,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { listed } from '../../../core/protocol/picture-labels.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { listed } from '../../../core/protocol/picture-labels.ts';
 
 /** If a cluster has more nodes than this, the table lists only the nodes that are faulty or suspected. */
 const TABLE_ROWS = 10;

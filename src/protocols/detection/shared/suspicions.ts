@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
 
 /**
  * The output of a failure detector: the set of nodes that it currently suspects (Chandra & Toueg 1996, section 2). The

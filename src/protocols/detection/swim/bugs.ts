@@ -1,7 +1,7 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Update } from './messages.js';
-import { Swim } from './swim.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Update } from './messages.ts';
+import { Swim } from './swim.ts';
 
 /** Refutes a suspicion without incrementing its incarnation number. */
 class RefutationNotRaised extends Swim {

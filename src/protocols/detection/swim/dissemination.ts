@@ -1,9 +1,9 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import { naturalLog } from '../../../core/sim/random/exact-math.js';
-import { Suspicions } from '../shared/suspicions.js';
-import type { SwimMessage, Update } from './messages.js';
-import type { SwimOptions } from './options.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import { naturalLog } from '../../../core/sim/random/exact-math.ts';
+import { Suspicions } from '../shared/suspicions.ts';
+import type { SwimMessage, Update } from './messages.ts';
+import type { SwimOptions } from './options.ts';
 
 /** A membership update that is still being gossiped, with the number of times it has been sent. */
 interface Rumour {

@@ -1,14 +1,14 @@
-import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.js';
-import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import type { ClusterScale } from '../../../core/protocol/definition.js';
-import { detectorPicture } from '../shared/picture.js';
-import { trustedAgain } from '../shared/suspicions.js';
-import { swimBugs } from './bugs.js';
-import type { SwimMessage } from './messages.js';
-import { type SwimOptions, swimOptions, swimTiming } from './options.js';
-import { incarnationOrder } from './properties/incarnation-order.js';
-import { Swim } from './swim.js';
+import { eventualStrongAccuracy } from '../../../core/checkers/liveness/eventual-strong-accuracy.ts';
+import { strongCompleteness } from '../../../core/checkers/liveness/strong-completeness.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import type { ClusterScale } from '../../../core/protocol/definition.ts';
+import { detectorPicture } from '../shared/picture.ts';
+import { trustedAgain } from '../shared/suspicions.ts';
+import { swimBugs } from './bugs.ts';
+import type { SwimMessage } from './messages.ts';
+import { type SwimOptions, swimOptions, swimTiming } from './options.ts';
+import { incarnationOrder } from './properties/incarnation-order.ts';
+import { Swim } from './swim.ts';
 
 /** These periods allow for a probe to reach the member, and for the news to spread. */
 const SPREAD_PERIODS = 7;

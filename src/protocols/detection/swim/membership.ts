@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { SwimDissemination } from './dissemination.js';
-import type { MemberState, Update } from './messages.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { SwimDissemination } from './dissemination.ts';
+import type { MemberState, Update } from './messages.ts';
 
 const rank: Readonly<Record<MemberState, number>> = { alive: 0, suspect: 1, dead: 2 };
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/sim/message.js';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 export type MemberState = 'alive' | 'suspect' | 'dead';
 

@@ -1,7 +1,7 @@
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { drawIndex, drawSome } from '../../../core/sim/random/random.js';
-import type { Status } from '../../../core/sim/world.js';
-import { SwimMembership } from './membership.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { drawIndex, drawSome } from '../../../core/sim/random/random.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { SwimMembership } from './membership.ts';
 import {
   ACK_CONTENT,
   type AckContent,
@@ -10,7 +10,7 @@ import {
   type PingAck,
   type PingRequest,
   type SwimMessage,
-} from './messages.js';
+} from './messages.ts';
 
 /** An indirect probe that this node is performing for another member. */
 interface Relay {

@@ -1,8 +1,8 @@
-import type { Request } from '../../../core/models/client.js';
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import { Master } from './master.js';
-import type { Configuration } from './messages.js';
-import { ChainServer } from './server.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import { Master } from './master.ts';
+import type { Configuration } from './messages.ts';
+import { ChainServer } from './server.ts';
 
 /** Sends only new updates to a new successor, and does not check received updates for gaps. */
 class SkipsInFlightUpdates extends ChainServer {

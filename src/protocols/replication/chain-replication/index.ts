@@ -1,24 +1,24 @@
-import { exactlyOnce } from '../../../core/checkers/exactly-once.js';
-import { linearizable } from '../../../core/checkers/linearizable.js';
-import { converged } from '../../../core/checkers/liveness/converged.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { stateMachineSafety } from '../../../core/checkers/state-machine-safety.js';
-import type { Request } from '../../../core/models/client.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
-import type { Message } from '../../../core/sim/message.js';
-import { trustedAgain } from '../../detection/shared/suspicions.js';
-import { chainBugs } from './bugs.js';
-import { Master } from './master.js';
-import type { ChainMessage, Update } from './messages.js';
-import { type ChainOptions, chainOptions, chainTiming } from './options.js';
-import { chainPicture } from './picture.js';
-import { decidedByMajority } from './properties/decided-by-majority.js';
-import { heldByAll } from './properties/held-by-all.js';
-import { oneChain } from './properties/one-chain.js';
-import { readLeaseSafety } from './properties/read-lease-safety.js';
-import { updatePropagation } from './properties/update-propagation.js';
-import { ChainServer } from './server.js';
+import { exactlyOnce } from '../../../core/checkers/exactly-once.ts';
+import { linearizable } from '../../../core/checkers/linearizable.ts';
+import { converged } from '../../../core/checkers/liveness/converged.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { stateMachineSafety } from '../../../core/checkers/state-machine-safety.ts';
+import type { Request } from '../../../core/models/client.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.ts';
+import type { Message } from '../../../core/sim/message.ts';
+import { trustedAgain } from '../../detection/shared/suspicions.ts';
+import { chainBugs } from './bugs.ts';
+import { Master } from './master.ts';
+import type { ChainMessage, Update } from './messages.ts';
+import { type ChainOptions, chainOptions, chainTiming } from './options.ts';
+import { chainPicture } from './picture.ts';
+import { decidedByMajority } from './properties/decided-by-majority.ts';
+import { heldByAll } from './properties/held-by-all.ts';
+import { oneChain } from './properties/one-chain.ts';
+import { readLeaseSafety } from './properties/read-lease-safety.ts';
+import { updatePropagation } from './properties/update-propagation.ts';
+import { ChainServer } from './server.ts';
 
 /** Warns about settings that are valid but rarely intended. */
 function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {

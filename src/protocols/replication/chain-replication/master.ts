@@ -1,10 +1,10 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../../consensus/shared/ballot.js';
-import { Arrivals } from '../../detection/shared/arrivals.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { type Ballot, compareBallots, isSameBallot, NO_BALLOT } from '../../consensus/shared/ballot.ts';
+import { Arrivals } from '../../detection/shared/arrivals.ts';
 import type {
   Accept,
   Accepted,
@@ -15,8 +15,8 @@ import type {
   Ping,
   Prepare,
   Prepared,
-} from './messages.js';
-import type { ChainOptions } from './options.js';
+} from './messages.ts';
+import type { ChainOptions } from './options.ts';
 
 /** A configuration change that this master has proposed. */
 interface Proposal {

@@ -1,6 +1,6 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Ballot } from '../../consensus/shared/ballot.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Ballot } from '../../consensus/shared/ballot.ts';
 
 /** The members of the chain, from head to tail. */
 export interface Configuration {

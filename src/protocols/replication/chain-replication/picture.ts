@@ -1,7 +1,7 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.js';
-import type { Entry } from './messages.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.ts';
+import type { Entry } from './messages.ts';
 
 /** Replicas report `committed` and `isCaughtUp`, and masters report `suspected`. */
 type State = {

@@ -1,9 +1,9 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
 import type {
   Ack,
   ChainMessage,
@@ -15,8 +15,8 @@ import type {
   Update,
   Version,
   VersionQuery,
-} from './messages.js';
-import type { ChainOptions } from './options.js';
+} from './messages.ts';
+import type { ChainOptions } from './options.ts';
 
 /**
  * The replication state of a follower, which is either this server's successor or a spare server that is copying

@@ -1,12 +1,12 @@
-import type { Losses } from '../../../core/metrics/measured-protocol.js';
-import type { LateResponse } from '../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import { entryOf } from './entries.js';
-import { type Layout, NO_LAYOUT } from './messages.js';
-import { rangeOf } from './placement.js';
-import type { Held } from './replica.js';
+import type { Losses } from '../../../core/metrics/measured-protocol.ts';
+import type { LateResponse } from '../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { entryOf } from './entries.ts';
+import { type Layout, NO_LAYOUT } from './messages.ts';
+import { rangeOf } from './placement.ts';
+import type { Held } from './replica.ts';
 
 /** Identifies a client command by its session and sequence number. */
 interface Command {

@@ -1,11 +1,11 @@
-import type { Operation } from '../../../core/models/model.js';
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { Coordinator } from './coordinator.js';
-import type { Entries } from './entries.js';
-import type { Range } from './messages.js';
-import { type Placement, placementOf } from './placement.js';
-import { Replica } from './replica.js';
+import type { Operation } from '../../../core/models/model.ts';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Coordinator } from './coordinator.ts';
+import type { Entries } from './entries.ts';
+import type { Range } from './messages.ts';
+import { type Placement, placementOf } from './placement.ts';
+import { Replica } from './replica.ts';
 
 /** Places replicas at the next tokens on the ring, even if several of those tokens belong to the same node. */
 class CountsVirtualNodes extends Coordinator {

@@ -1,12 +1,12 @@
-import type { Numbered } from '../../../core/protocol/retransmitter.js';
-import type { Reconfigure } from '../../../core/sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { Arrivals } from '../../detection/shared/arrivals.js';
-import { type Layout, NO_LAYOUT, type Ping, type Range, type Ready, type RingMessage } from './messages.js';
-import type { HashRingOptions } from './options.js';
-import { type Placement, placementOf } from './placement.js';
+import type { Numbered } from '../../../core/protocol/retransmitter.ts';
+import type { Reconfigure } from '../../../core/sim/membership.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { Arrivals } from '../../detection/shared/arrivals.ts';
+import { type Layout, NO_LAYOUT, type Ping, type Range, type Ready, type RingMessage } from './messages.ts';
+import type { HashRingOptions } from './options.ts';
+import { type Placement, placementOf } from './placement.ts';
 
 /**
  * Assigns key ranges to nodes. The coordinator is the only source of membership changes, so all nodes see the changes

@@ -1,11 +1,11 @@
-import type { Request, Result } from '../../../core/models/client.js';
-import type { Json, Model } from '../../../core/models/model.js';
+import type { Request, Result } from '../../../core/models/client.ts';
+import type { Json, Model } from '../../../core/models/model.ts';
 import {
   applyCommand,
   earlierResult,
   type ReplicatedState,
   readOnlyResult,
-} from '../../../core/protocol/state-machine.js';
+} from '../../../core/protocol/state-machine.ts';
 
 /** A versioned value. Versions are ordered by epoch, then by the number that the owner assigned. */
 export interface Entry {

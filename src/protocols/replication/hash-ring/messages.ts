@@ -1,6 +1,6 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Entries } from './entries.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Entries } from './entries.ts';
 
 /** The replica assignment of a key range. */
 export interface Range {

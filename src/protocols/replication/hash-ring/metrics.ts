@@ -1,11 +1,11 @@
-import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
-import type { Hears } from '../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import { layoutOf } from './acknowledged-writes.js';
-import type { Layout, Range } from './messages.js';
-import type { Ranges } from './properties/handover-order.js';
-import type { Settled } from './properties/monotone.js';
+import type { Meter, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import type { Hears } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { layoutOf } from './acknowledged-writes.ts';
+import type { Layout, Range } from './messages.ts';
+import type { Ranges } from './properties/handover-order.ts';
+import type { Settled } from './properties/monotone.ts';
 
 /** Measures the cost of membership changes, and how evenly keys are distributed after each change. */
 class Moves implements Meter, Hears<'ring:settled', Settled>, Hears<'ring:serves' | 'ring:rests', Ranges> {

@@ -1,7 +1,7 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import type { ClusterPicture } from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { listed } from '../../../core/protocol/picture-labels.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import type { ClusterPicture } from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { listed } from '../../../core/protocol/picture-labels.ts';
 
 /** Replicas report `holds`, and the coordinator reports `number` and `suspected`. */
 type State = { readonly holds?: number; readonly number?: number; readonly suspected?: readonly string[] };

@@ -1,7 +1,7 @@
-import { firstIndex } from '../../../core/base/collections/sorted.js';
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { HashRingOptions } from './options.js';
+import { firstIndex } from '../../../core/base/collections/sorted.ts';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { HashRingOptions } from './options.ts';
 
 /** The exclusive upper bound of hash values. */
 const HASH_SPACE = 2 ** 53;

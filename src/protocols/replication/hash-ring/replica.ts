@@ -1,12 +1,12 @@
-import type { Reply, Request, Result } from '../../../core/models/client.js';
-import type { Operation } from '../../../core/models/model.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { Numbered } from '../../../core/protocol/retransmitter.js';
-import { IDLE, type Reconfigure } from '../../../core/sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { carryOut, type Entries, entryOf, newerThan } from './entries.js';
+import type { Reply, Request, Result } from '../../../core/models/client.ts';
+import type { Operation } from '../../../core/models/model.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Numbered } from '../../../core/protocol/retransmitter.ts';
+import { IDLE, type Reconfigure } from '../../../core/sim/membership.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { carryOut, type Entries, entryOf, newerThan } from './entries.ts';
 import {
   type Copy,
   type Fetch,
@@ -22,9 +22,9 @@ import {
   replacedRanges,
   type Store,
   type Stored,
-} from './messages.js';
-import type { HashRingOptions } from './options.js';
-import { rangeOf } from './placement.js';
+} from './messages.ts';
+import type { HashRingOptions } from './options.ts';
+import { rangeOf } from './placement.ts';
 
 /** A node's local copy of a range. */
 export interface Held {

@@ -1,10 +1,10 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Push } from './messages.js';
-import type { Held } from './objects/object-type.js';
-import type { Counts } from './objects/pn-counter.js';
-import { Replica } from './replica.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Push } from './messages.ts';
+import type { Held } from './objects/object-type.ts';
+import type { Counts } from './objects/pn-counter.ts';
+import { Replica } from './replica.ts';
 
 /** Discards tombstones without waiting for the other replicas to see them. */
 class CollectsEarly extends Replica {

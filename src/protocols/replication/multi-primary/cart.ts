@@ -1,7 +1,7 @@
-import { canonicalText, compareJson, isArray } from '../../../core/models/json.js';
-import type { Effect, Json, Model, Operation } from '../../../core/models/model.js';
-import { builtIn } from '../../../core/models/origin.js';
-import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
+import { canonicalText, compareJson, isArray } from '../../../core/models/json.ts';
+import type { Effect, Json, Model, Operation } from '../../../core/models/model.ts';
+import { builtIn } from '../../../core/models/origin.ts';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.ts';
 
 /** A set with add and remove operations: the shopping cart of DeCandia et al. 2007. */
 const cart: Model<readonly Json[]> = builtIn({

@@ -1,12 +1,12 @@
-import type { Losses } from '../../../core/metrics/measured-protocol.js';
-import { canonicalText, isArray } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import { compareUpdates } from './objects/object-type.js';
-import { type LoggedUpdate, UpdateLog } from './update-log.js';
-import { joined, type Vector } from './vectors.js';
+import type { Losses } from '../../../core/metrics/measured-protocol.ts';
+import { canonicalText, isArray } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { compareUpdates } from './objects/object-type.ts';
+import { type LoggedUpdate, UpdateLog } from './update-log.ts';
+import { joined, type Vector } from './vectors.ts';
 
 /**
  * Counts the acknowledged updates that are not reflected in any live replica. Lost updates include missing increments,

@@ -1,5 +1,5 @@
-import type { Held } from './objects/object-type.js';
-import type { Vector } from './vectors.js';
+import type { Held } from './objects/object-type.ts';
+import type { Vector } from './vectors.ts';
 
 /**
  * The sender's version vector and latest timestamp, which are included in every message. Clients copy these values from

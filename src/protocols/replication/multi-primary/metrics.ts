@@ -1,10 +1,10 @@
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import type { Held } from './objects/object-type.js';
-import { UpdateLog } from './update-log.js';
-import type { Vector } from './vectors.js';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Held } from './objects/object-type.ts';
+import { UpdateLog } from './update-log.ts';
+import type { Vector } from './vectors.ts';
 
 /** Measures how long updates take to reach every node, and how often concurrent updates conflict. */
 class Spread implements Listener {

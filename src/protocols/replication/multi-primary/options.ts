@@ -1,5 +1,5 @@
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { ReplicatedOptions } from '../../../core/protocol/state-machine.js';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { ReplicatedOptions } from '../../../core/protocol/state-machine.ts';
 
 export const multiPrimaryOptions = {
   resolve: {

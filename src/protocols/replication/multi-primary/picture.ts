@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
 
 /** The number of keys whose values are shown below a replica. */
 const SHOWN_KEYS = 3;

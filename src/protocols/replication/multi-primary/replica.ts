@@ -1,13 +1,13 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { Json } from '../../../core/models/model.js';
-import type { Handlers, Message, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { type Host, Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import type { Digest, Known, MultiPrimaryMessage, News, Push } from './messages.js';
-import { type Held, merged, type ObjectType } from './objects/object-type.js';
-import { objectTypeOf } from './objects/registry.js';
-import type { MultiPrimaryOptions } from './options.js';
-import { advanced, covers, joined, type Vector } from './vectors.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { Handlers, Message, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { type Host, Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import type { Digest, Known, MultiPrimaryMessage, News, Push } from './messages.ts';
+import { type Held, merged, type ObjectType } from './objects/object-type.ts';
+import { objectTypeOf } from './objects/registry.ts';
+import type { MultiPrimaryOptions } from './options.ts';
+import { advanced, covers, joined, type Vector } from './vectors.ts';
 
 /**
  * A replica that accepts every update locally and propagates it asynchronously (Terry et al. 1995; DeCandia et al.

@@ -1,5 +1,5 @@
-import { counter } from '../../../core/models/counter.js';
-import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
+import { counter } from '../../../core/models/counter.ts';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.ts';
 
 /** No two of these amounts cancel each other out. */
 const AMOUNTS = [5, 2, -1, -3] as const;

@@ -1,9 +1,9 @@
-import { eachOf } from '../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import type { Held, Update } from './objects/object-type.js';
-import { ownUpdates, type Vector } from './vectors.js';
+import { eachOf } from '../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Held, Update } from './objects/object-type.ts';
+import { ownUpdates, type Vector } from './vectors.ts';
 
 /** An update as reported by the node that accepted it, with the object's previous version vector. */
 export interface TakenUpdate extends Omit<Update, 'node'> {

@@ -1,4 +1,4 @@
-import type { Disk } from '../../../core/sim/disk/disk-types.js';
+import type { Disk } from '../../../core/sim/disk/disk-types.ts';
 
 /** A version vector: the number of updates seen from each node, indexed by node ID (Parker et al. 1983). */
 export type Vector = readonly number[];

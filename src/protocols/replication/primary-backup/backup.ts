@@ -1,9 +1,9 @@
-import type { Reply } from '../../../core/models/client.js';
-import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Entry, Position, PrimaryBackupMessage, Replicate, ReplicateAck, Transfer } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import type { Reply } from '../../../core/models/client.ts';
+import { ReplicatedMachine } from '../../../core/protocol/replicated-machine.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Entry, Position, PrimaryBackupMessage, Replicate, ReplicateAck, Transfer } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /** A state transfer in progress. The state arrives in chunks and is installed atomically. */
 interface Incoming {

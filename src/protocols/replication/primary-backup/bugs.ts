@@ -1,8 +1,8 @@
-import type { Request } from '../../../core/models/client.js';
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { Replica } from './replica.js';
-import { ViewService } from './view-service.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { Replica } from './replica.ts';
+import { ViewService } from './view-service.ts';
 
 /** Responds to the client as soon as the update is on the primary's own disk, regardless of the replication mode. */
 class AcknowledgesEarly extends Replica {

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { PrimaryBackupOptions } from './options.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /** The oldest request to a replica that has no response yet. */
 interface Unanswered {

@@ -1,6 +1,6 @@
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { PingAck, PingRequest } from './messages.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { PingAck, PingRequest } from './messages.ts';
 
 /**
  * Implements the `failsafe` option, as in Patroni's `check_failsafe_topology`. A primary that gets no response from the

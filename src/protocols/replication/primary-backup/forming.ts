@@ -1,6 +1,6 @@
-import type { World } from '../../../core/sim/world.js';
-import type { ViewState } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import type { World } from '../../../core/sim/world.ts';
+import type { ViewState } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /**
  * A start-up takes a few pings and round trips. This limit on it, in multiples of `pingInterval` + `deadAfter`, leaves

@@ -1,7 +1,7 @@
-import { givenCommand } from '../../../core/models/given-commands.js';
-import type { GivenDefinition, StateFields, UnstartedServer } from '../../../core/protocol/examples.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Entry, firstView, type ViewState } from './messages.js';
+import { givenCommand } from '../../../core/models/given-commands.ts';
+import type { GivenDefinition, StateFields, UnstartedServer } from '../../../core/protocol/examples.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Entry, firstView, type ViewState } from './messages.ts';
 
 interface Written {
   readonly view?: number;

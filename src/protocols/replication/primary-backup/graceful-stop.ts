@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
 
 /**
  * Handles the `stop` fault. A primary rejects new requests and waits until its backups have its entire log. The replica

@@ -1,8 +1,8 @@
-import type { Cell, Log } from '../../../core/sim/disk/disk-types.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { Entry, Ping } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
-import { reportedPriority } from './priority.js';
+import type { Cell, Log } from '../../../core/sim/disk/disk-types.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { Entry, Ping } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
+import { reportedPriority } from './priority.ts';
 
 /**
  * Implements `heartbeatsWaitForDisk: false`, as in Patroni, which renews the leader lock from a process that does not

@@ -1,5 +1,5 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
 
 /** An update, with the number of the view in which the primary accepted it. */
 export interface Entry {

@@ -1,5 +1,5 @@
-import type { AppointerMark } from '../../../core/metrics/timeline/timeline.js';
-import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.js';
+import type { AppointerMark } from '../../../core/metrics/timeline/timeline.ts';
+import type { BlockedCluster, OutageCauses } from '../../../core/protocol/outage-causes.ts';
 
 /** What blocks a protocol in which a view service appoints the leader. */
 export const viewOutageCauses: OutageCauses = {

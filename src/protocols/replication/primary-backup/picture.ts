@@ -1,7 +1,7 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { Model } from '../../../core/models/model.js';
-import { replicationNarrator } from '../../../core/protocol/narrators.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { Model } from '../../../core/models/model.ts';
+import { replicationNarrator } from '../../../core/protocol/narrators.ts';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -9,10 +9,10 @@ import type {
   PicturedEvent,
   PicturedNode,
   PictureText,
-} from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.js';
-import type { Entry } from './messages.js';
+} from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../../core/protocol/picture-labels.ts';
+import type { Entry } from './messages.ts';
 
 /** Replicas report `view` and `committed`, and the view service reports `number`, `acknowledged` and `suspected`. */
 type State = {

@@ -1,7 +1,7 @@
-import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Ping } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../../core/protocol/process-options.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Ping } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /** Returns the part of a ping that reports a priority other than the default. */
 export function reportedPriority(options: PrimaryBackupOptions): Pick<Ping, 'priority'> | null {

@@ -1,11 +1,11 @@
-import type { Reply } from '../../../core/models/client.js';
-import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { type ArrivalWindow, deviationOf, deviationsAt, meanInterval } from '../../detection/shared/arrival-window.js';
-import { Arrivals } from '../../detection/shared/arrivals.js';
-import type { PrimaryBackupMessage } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import type { Reply } from '../../../core/models/client.ts';
+import type { Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { type ArrivalWindow, deviationOf, deviationsAt, meanInterval } from '../../detection/shared/arrival-window.ts';
+import { Arrivals } from '../../detection/shared/arrivals.ts';
+import type { PrimaryBackupMessage } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /** The failure detector of the view service, which monitors the replicas' pings. */
 export abstract class ReplicaWatch

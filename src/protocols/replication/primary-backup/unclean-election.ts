@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Suspicions } from '../../detection/shared/suspicions.js';
-import type { ViewState } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Suspicions } from '../../detection/shared/suspicions.ts';
+import type { ViewState } from './messages.ts';
 
 /**
  * Implements the `uncleanElection` option, which corresponds to Kafka's `unclean.leader.election.enable`. If the

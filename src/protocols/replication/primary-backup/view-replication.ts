@@ -1,11 +1,11 @@
-import { largestReachedBy, majorityOf } from '../../../core/protocol/quorum.js';
-import type { Cell } from '../../../core/sim/disk/disk-types.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { Distribution } from '../../../core/sim/random/distribution.js';
-import { withinBounds } from '../../../core/sim/random/distributions.js';
-import type { View, ViewCopy, ViewState, ViewSync, ViewSyncAck } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import { largestReachedBy, majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Cell } from '../../../core/sim/disk/disk-types.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { Distribution } from '../../../core/sim/random/distribution.ts';
+import { withinBounds } from '../../../core/sim/random/distributions.ts';
+import type { View, ViewCopy, ViewState, ViewSync, ViewSyncAck } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 /**
  * The part of the view service that makes decisions, as it runs on one member. The service makes decisions only while

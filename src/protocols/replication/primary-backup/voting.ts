@@ -1,8 +1,8 @@
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { Beacon } from './messages.js';
-import type { PrimaryBackupOptions } from './options.js';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { Beacon } from './messages.ts';
+import type { PrimaryBackupOptions } from './options.ts';
 
 // With `voting`, the view service replaces a primary only if a majority of all replicas have lost contact with it.
 // A witness adds a vote without adding a copy of the data, as in repmgr.

@@ -1,14 +1,14 @@
-import type { Losses } from '../../../core/metrics/measured-protocol.js';
-import { Column } from '../../../core/models/column.js';
-import { equalJson } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import type { LateResponse, Listener } from '../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import type { Claim } from './messages.js';
-import { newestWritten, writtenBy } from './on-disk.js';
-import { compareVersions, type Version } from './versions.js';
+import type { Losses } from '../../../core/metrics/measured-protocol.ts';
+import { Column } from '../../../core/models/column.ts';
+import { equalJson } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { LateResponse, Listener } from '../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Claim } from './messages.ts';
+import { newestWritten, writtenBy } from './on-disk.ts';
+import { compareVersions, type Version } from './versions.ts';
 
 /** The acknowledged versions of one key, stored in typed columns to save memory in long runs. */
 class Versions {

@@ -1,8 +1,8 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Claim, HandOff, Held, Query } from './messages.js';
-import { Replica } from './replica.js';
-import type { Entry } from './versions.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Claim, HandOff, Held, Query } from './messages.ts';
+import { Replica } from './replica.ts';
+import type { Entry } from './versions.ts';
 
 /** Returns the result of a read without writing it back to a quorum first. */
 class NoWriteBack extends Replica {

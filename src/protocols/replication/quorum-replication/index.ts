@@ -1,25 +1,25 @@
-import { linearizable } from '../../../core/checkers/linearizable.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import type { Request } from '../../../core/models/client.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
-import type { Surroundings } from '../../../core/protocol/definition.js';
-import { LostWrites } from './acknowledged-writes.js';
-import { quorumBugs } from './bugs.js';
-import type { QuorumMessage } from './messages.js';
-import { type QuorumOptions, quorumOptions, quorumTiming } from './options.js';
-import { quorumPicture } from './picture.js';
-import { handedOver } from './properties/handed-over.js';
-import { heldByQuorum } from './properties/held-by-quorum.js';
-import { hintedHandoffRetry } from './properties/hinted-handoff-retry.js';
-import { oneClaimPerWrite } from './properties/one-claim-per-write.js';
-import { oneVersionPerWrite } from './properties/one-version-per-write.js';
-import { realTimeVersionOrder } from './properties/real-time-version-order.js';
-import { repaired } from './properties/repaired.js';
-import { repliesAreDurable } from './properties/replies-are-durable.js';
-import { uniqueOperationIds } from './properties/unique-operation-ids.js';
-import { versionsOnlyGrow } from './properties/versions-only-grow.js';
-import { Replica } from './replica.js';
+import { linearizable } from '../../../core/checkers/linearizable.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import type { Request } from '../../../core/models/client.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.ts';
+import type { Surroundings } from '../../../core/protocol/definition.ts';
+import { LostWrites } from './acknowledged-writes.ts';
+import { quorumBugs } from './bugs.ts';
+import type { QuorumMessage } from './messages.ts';
+import { type QuorumOptions, quorumOptions, quorumTiming } from './options.ts';
+import { quorumPicture } from './picture.ts';
+import { handedOver } from './properties/handed-over.ts';
+import { heldByQuorum } from './properties/held-by-quorum.ts';
+import { hintedHandoffRetry } from './properties/hinted-handoff-retry.ts';
+import { oneClaimPerWrite } from './properties/one-claim-per-write.ts';
+import { oneVersionPerWrite } from './properties/one-version-per-write.ts';
+import { realTimeVersionOrder } from './properties/real-time-version-order.ts';
+import { repaired } from './properties/repaired.ts';
+import { repliesAreDurable } from './properties/replies-are-durable.ts';
+import { uniqueOperationIds } from './properties/unique-operation-ids.ts';
+import { versionsOnlyGrow } from './properties/versions-only-grow.ts';
+import { Replica } from './replica.ts';
 
 /**
  * Sloppy quorums need not overlap, so they guarantee only that acknowledged writes are stored. Otherwise, a register is

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Entry } from './versions.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Entry } from './versions.ts';
 
 /**
  * Records the first coordinator that contacted a replica about a write. Only that coordinator may choose the version.

@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import type { Hint } from './replica.js';
-import { compareVersions, type Entry } from './versions.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Hint } from './replica.ts';
+import { compareVersions, type Entry } from './versions.ts';
 
 /** Returns the entries that a node has written for a key, including hints and entries that are not yet durable. */
 export function writtenBy(world: World, node: NodeId, key: string): readonly Entry[] {

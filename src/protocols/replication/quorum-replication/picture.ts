@@ -1,5 +1,5 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import type { Entry } from './versions.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import type { Entry } from './versions.ts';
 
 /** The number of keys whose values are shown below a replica. */
 const SHOWN_KEYS = 3;

@@ -1,5 +1,5 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /**
  * Returns all nodes in preference order for a key. The first N are its replicas, and the rest are fallback nodes

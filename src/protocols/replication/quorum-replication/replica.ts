@@ -1,13 +1,13 @@
-import type { Reply, Request, Result } from '../../../core/models/client.js';
-import { majorityOf } from '../../../core/protocol/quorum.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import type { Claim, HandedOff, HandOff, Held, Query, QuorumMessage, Store, Stored } from './messages.js';
-import { hintName } from './on-disk.js';
-import type { QuorumOptions } from './options.js';
-import { preferenceList } from './preference-list.js';
-import { compareVersions, type Entry } from './versions.js';
+import type { Reply, Request, Result } from '../../../core/models/client.ts';
+import { majorityOf } from '../../../core/protocol/quorum.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import type { Claim, HandedOff, HandOff, Held, Query, QuorumMessage, Store, Stored } from './messages.ts';
+import { hintName } from './on-disk.ts';
+import type { QuorumOptions } from './options.ts';
+import { preferenceList } from './preference-list.ts';
+import { compareVersions, type Entry } from './versions.ts';
 
 /**
  * The number of times that a node polls for the version that another coordinator is choosing, before the node reports

@@ -1,10 +1,10 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Checkpoint, Outline } from './checkpoint.js';
-import type { Marker } from './messages.js';
-import { receive } from './payments.js';
-import type { Input, Recording } from './process.js';
-import { RecoveringProcess } from './recovery.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Checkpoint, Outline } from './checkpoint.ts';
+import type { Marker } from './messages.ts';
+import { receive } from './payments.ts';
+import type { Input, Recording } from './process.ts';
+import { RecoveringProcess } from './recovery.ts';
 
 /** Saves the live process state instead of a copy that was made when the checkpoint began. */
 class SharesItsState extends RecoveringProcess {

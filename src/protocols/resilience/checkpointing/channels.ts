@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import type { ChannelMessage } from './messages.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import type { ChannelMessage } from './messages.ts';
 
 /** The state of a process's channels. Each array is indexed by peer. */
 export interface Position {

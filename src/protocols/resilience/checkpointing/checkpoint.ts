@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Position } from './channels.js';
-import type { ChannelMessage } from './messages.js';
-import { initialWallet, type Wallet } from './payments.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Position } from './channels.ts';
+import type { ChannelMessage } from './messages.ts';
+import { initialWallet, type Wallet } from './payments.ts';
 
 /** The state that a process needs in order to resume. */
 export interface Checkpoint {

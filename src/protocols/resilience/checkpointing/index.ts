@@ -1,21 +1,21 @@
-import { asSeconds } from '../../../core/base/text/written-durations.js';
-import { linearizable } from '../../../core/checkers/linearizable.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import type { Request } from '../../../core/models/client.js';
-import { defineBuiltInProtocol } from '../../../core/protocol/built-in.js';
-import { crashRecovery } from '../../../core/protocol/crash-recovery.js';
-import type { Surroundings } from '../../../core/protocol/definition.js';
-import { checkpointingBugs } from './bugs.js';
-import type { CheckpointingMessage } from './messages.js';
-import { checkpointingMetrics } from './metrics.js';
-import { type CheckpointingOptions, checkpointingOptions, checkpointingTiming } from './options.js';
-import { paymentsWorkload } from './payments.js';
-import { checkpointingPicture } from './picture.js';
-import { consistentCut } from './properties/consistent-cut.js';
-import { moneyConserved } from './properties/money-conserved.js';
-import { outputOnce } from './properties/output-once.js';
-import { paymentsArrive } from './properties/payments-arrive.js';
-import { RecoveringProcess } from './recovery.js';
+import { asSeconds } from '../../../core/base/text/written-durations.ts';
+import { linearizable } from '../../../core/checkers/linearizable.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import type { Request } from '../../../core/models/client.ts';
+import { defineBuiltInProtocol } from '../../../core/protocol/built-in.ts';
+import { crashRecovery } from '../../../core/protocol/crash-recovery.ts';
+import type { Surroundings } from '../../../core/protocol/definition.ts';
+import { checkpointingBugs } from './bugs.ts';
+import type { CheckpointingMessage } from './messages.ts';
+import { checkpointingMetrics } from './metrics.ts';
+import { type CheckpointingOptions, checkpointingOptions, checkpointingTiming } from './options.ts';
+import { paymentsWorkload } from './payments.ts';
+import { checkpointingPicture } from './picture.ts';
+import { consistentCut } from './properties/consistent-cut.ts';
+import { moneyConserved } from './properties/money-conserved.ts';
+import { outputOnce } from './properties/output-once.ts';
+import { paymentsArrive } from './properties/payments-arrive.ts';
+import { RecoveringProcess } from './recovery.ts';
 
 /** With uncoordinated checkpoints, any work can be rolled back, so the protocol gives clients no guarantees. */
 function promisesOf({ method }: Readonly<Record<string, unknown>>): readonly string[] {

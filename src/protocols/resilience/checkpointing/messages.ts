@@ -1,4 +1,4 @@
-import type { Outline } from './checkpoint.js';
+import type { Outline } from './checkpoint.ts';
 
 /** A message in a FIFO channel. `number` is a per-channel sequence number shared by all message types. */
 interface Numbered {

@@ -1,9 +1,9 @@
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
-import { eachOf } from '../../../core/sim/each-of.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import { eachOf } from '../../../core/sim/each-of.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
 
 /** Tracks how long a process has worked. */
 class Timesheet {

@@ -1,8 +1,8 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Model, Operation } from '../../../core/models/model.js';
-import { builtIn } from '../../../core/models/origin.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Model, Operation } from '../../../core/models/model.ts';
+import { builtIn } from '../../../core/models/origin.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.ts';
 
 /** The initial balance of each process. */
 export const INITIAL_BALANCE = 100;

@@ -1,4 +1,4 @@
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
 
 type State = { readonly phase: string; readonly money: number; readonly checkpoint: number };
 

@@ -1,12 +1,12 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { Channels } from './channels.js';
-import type { Checkpoint } from './checkpoint.js';
-import type { ChannelMessage, CheckpointingMessage, Confirm, Marker, Payment, Saved } from './messages.js';
-import type { CheckpointingOptions } from './options.js';
-import { initialWallet, pay, processOf, receive, type Wallet } from './payments.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { Channels } from './channels.ts';
+import type { Checkpoint } from './checkpoint.ts';
+import type { ChannelMessage, CheckpointingMessage, Confirm, Marker, Payment, Saved } from './messages.ts';
+import type { CheckpointingOptions } from './options.ts';
+import { initialWallet, pay, processOf, receive, type Wallet } from './payments.ts';
 
 /** A checkpoint in progress. */
 export interface Recording {

@@ -1,9 +1,9 @@
-import type { Request } from '../../../core/models/client.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Tally } from '../../../core/sim/tally.js';
-import { leaderOf, nextEpoch, type Outline, outlineOf, recoveryLine, startOf } from './checkpoint.js';
-import type { CheckpointingMessage, Recover, Restore, Restored, Stopped } from './messages.js';
-import { type Input, Process } from './process.js';
+import type { Request } from '../../../core/models/client.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Tally } from '../../../core/sim/tally.ts';
+import { leaderOf, nextEpoch, type Outline, outlineOf, recoveryLine, startOf } from './checkpoint.ts';
+import type { CheckpointingMessage, Recover, Restore, Restored, Stopped } from './messages.ts';
+import { type Input, Process } from './process.ts';
 
 /** The state kept by the process that leads a recovery. */
 interface Recovery {

@@ -1,12 +1,12 @@
-import type { Reply, Request, Result } from '../../../core/models/client.js';
-import type { Reconfigure } from '../../../core/sim/membership.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { type Host, Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { type Candidate, choose, setShares, skipTurns } from './choose.js';
-import { HealthChecks } from './health-checks.js';
-import type { Check, Done, Health, Standing, Work } from './messages.js';
-import type { LoadBalancerOptions } from './options.js';
+import type { Reply, Request, Result } from '../../../core/models/client.ts';
+import type { Reconfigure } from '../../../core/sim/membership.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { type Host, Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { type Candidate, choose, setShares, skipTurns } from './choose.ts';
+import { HealthChecks } from './health-checks.ts';
+import type { Check, Done, Health, Standing, Work } from './messages.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** A client request that is waiting for a backend's response. */
 export interface PendingRequest {

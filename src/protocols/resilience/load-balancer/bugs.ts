@@ -1,9 +1,9 @@
-import type { BugDefinition } from '../../../core/protocol/definition.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Backend, Balancer, type PendingRequest } from './balancer.js';
-import { Dns } from './dns.js';
-import { HealthChecks } from './health-checks.js';
-import { Server } from './server.js';
+import type { BugDefinition } from '../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Backend, Balancer, type PendingRequest } from './balancer.ts';
+import { Dns } from './dns.ts';
+import { HealthChecks } from './health-checks.ts';
+import { Server } from './server.ts';
 
 class EjectsAll extends Balancer {
   protected override areEnough(): boolean {

@@ -1,7 +1,7 @@
-import { hashOf } from '../../../core/sim/hash.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { drawIndex, type RandomStream } from '../../../core/sim/random/random.js';
-import type { LoadBalancerOptions } from './options.js';
+import { hashOf } from '../../../core/sim/hash.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { drawIndex, type RandomStream } from '../../../core/sim/random/random.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** The backend state that is passed to a balancing policy. */
 export interface Candidate {

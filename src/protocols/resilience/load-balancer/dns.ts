@@ -1,11 +1,11 @@
-import type { Reply, Request } from '../../../core/models/client.js';
-import type { Reconfigure } from '../../../core/sim/membership.js';
-import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { type Host, Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import { HealthChecks } from './health-checks.js';
-import type { Check, Health } from './messages.js';
-import type { LoadBalancerOptions } from './options.js';
+import type { Reply, Request } from '../../../core/models/client.ts';
+import type { Reconfigure } from '../../../core/sim/membership.ts';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { type Host, Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import { HealthChecks } from './health-checks.ts';
+import type { Check, Health } from './messages.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** A client's cached DNS record. */
 interface Cached {

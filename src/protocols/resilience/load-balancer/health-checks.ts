@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Host } from '../../../core/sim/node.js';
-import { Suspicions } from '../../detection/shared/suspicions.js';
-import type { LoadBalancerOptions } from './options.js';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Host } from '../../../core/sim/node.ts';
+import { Suspicions } from '../../detection/shared/suspicions.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** The checks that a node sends before time 0 leave late and have less time for a response, so their results do not count. */
 export const UNCOUNTED_ROUND = 0;

@@ -1,4 +1,4 @@
-import type { Json, Operation } from '../../../core/models/model.js';
+import type { Json, Operation } from '../../../core/models/model.ts';
 
 /** A request that a balancer forwards to a server. */
 export interface Work {

@@ -1,11 +1,11 @@
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.js';
-import type { Reply } from '../../../core/models/client.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../core/sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { World } from '../../../core/sim/world.js';
-import type { LoadBalancerOptions } from './options.js';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../core/metrics/metric.ts';
+import type { Reply } from '../../../core/models/client.ts';
+import { EXTRA_LOAD_SESSIONS } from '../../../core/models/extra-load.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../core/sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** The sampling interval for queue lengths. */
 const SAMPLE_INTERVAL: Microseconds = 100_000;

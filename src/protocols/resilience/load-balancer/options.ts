@@ -1,6 +1,6 @@
-import type { Model } from '../../../core/models/model.js';
-import type { Fields, ValuesOf } from '../../../core/options/fields.js';
-import type { Timing } from '../../../core/protocol/timing.js';
+import type { Model } from '../../../core/models/model.ts';
+import type { Fields, ValuesOf } from '../../../core/options/fields.ts';
+import type { Timing } from '../../../core/protocol/timing.ts';
 
 export const loadBalancerOptions = {
   policy: {

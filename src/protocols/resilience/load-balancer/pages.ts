@@ -1,6 +1,6 @@
-import type { Model } from '../../../core/models/model.js';
-import { builtIn } from '../../../core/models/origin.js';
-import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
+import type { Model } from '../../../core/models/model.ts';
+import { builtIn } from '../../../core/models/origin.ts';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.ts';
 
 /** Static content, which is the same for every client at all times. */
 const pages: Model = builtIn(

@@ -1,7 +1,7 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import type { NodeLabel } from '../../../core/protocol/picture.js';
-import type { PictureDefinition } from '../../../core/protocol/picture-definition.js';
-import { listed } from '../../../core/protocol/picture-labels.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import type { NodeLabel } from '../../../core/protocol/picture.ts';
+import type { PictureDefinition } from '../../../core/protocol/picture-definition.ts';
+import { listed } from '../../../core/protocol/picture-labels.ts';
 
 type ServerState = { readonly phase: string; readonly open: number; readonly workers: number; readonly queue: number };
 type State =

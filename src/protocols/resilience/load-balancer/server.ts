@@ -1,10 +1,10 @@
-import type { Operation } from '../../../core/models/model.js';
-import type { Reconfigure } from '../../../core/sim/membership.js';
-import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.js';
-import { Node } from '../../../core/sim/node.js';
-import type { Status } from '../../../core/sim/world.js';
-import type { Check, Done, Health, Standing, Work } from './messages.js';
-import type { LoadBalancerOptions } from './options.js';
+import type { Operation } from '../../../core/models/model.ts';
+import type { Reconfigure } from '../../../core/sim/membership.ts';
+import type { Handlers, NodeId, Timeouts } from '../../../core/sim/message.ts';
+import { Node } from '../../../core/sim/node.ts';
+import type { Status } from '../../../core/sim/world.ts';
+import type { Check, Done, Health, Standing, Work } from './messages.ts';
+import type { LoadBalancerOptions } from './options.ts';
 
 /** A request that is assigned to a worker. */
 export interface Job {

@@ -1,7 +1,7 @@
-import type { RunViolation } from '../../../core/runner/result.js';
-import type { Anchors } from '../anchors.js';
-import type { Disturbance } from '../relevant-faults.js';
-import type { Step } from '../step.js';
+import type { RunViolation } from '../../../core/runner/result.ts';
+import type { Anchors } from '../anchors.ts';
+import type { Disturbance } from '../relevant-faults.ts';
+import type { Step } from '../step.ts';
 
 /** The election is kept before any fault, but after the steps that the violation refers to. */
 const DECISIVE = 1;

@@ -1,12 +1,12 @@
 // A report may say that a server lacks a value only if the value would have been visible in the server's data.
 
-import { DISK_WRITES } from '../../../core/models/durable-writes.js';
-import type { TraceRow } from '../../../core/runner/result.js';
-import { changeOf } from '../../counterexample/disk-changes.js';
-import { fileRecordOf, isUnreached } from '../../processes/file-records.js';
-import { isControlSegment } from '../../processes/segments.js';
-import { holds, holdsInMessage, type Sought } from '../holds.js';
-import type { Step } from '../step.js';
+import { DISK_WRITES } from '../../../core/models/durable-writes.ts';
+import type { TraceRow } from '../../../core/runner/result.ts';
+import { changeOf } from '../../counterexample/disk-changes.ts';
+import { fileRecordOf, isUnreached } from '../../processes/file-records.ts';
+import { isControlSegment } from '../../processes/segments.ts';
+import { holds, holdsInMessage, type Sought } from '../holds.ts';
+import type { Step } from '../step.ts';
 
 /** Binary data, or a word so long that it may be binary data in base64 or hexadecimal. */
 const ENCODED = /[^\t\n\r -~]|[\w+/]{40}/;

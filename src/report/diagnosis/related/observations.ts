@@ -1,9 +1,9 @@
-import type { RunViolation, TraceRow } from '../../../core/runner/result.js';
-import { leavesOf } from '../../counterexample/message-fields.js';
-import type { Anchors } from '../anchors.js';
-import type { Disturbance } from '../relevant-faults.js';
-import { isDropBetweenServers, type Step, triggerOf } from '../step.js';
-import { Topics } from '../topics.js';
+import type { RunViolation, TraceRow } from '../../../core/runner/result.ts';
+import { leavesOf } from '../../counterexample/message-fields.ts';
+import type { Anchors } from '../anchors.ts';
+import type { Disturbance } from '../relevant-faults.ts';
+import { isDropBetweenServers, type Step, triggerOf } from '../step.ts';
+import { Topics } from '../topics.ts';
 
 const OBSERVATIONS_AT_MOST = 6;
 const LOSSES_AT_MOST = 3;

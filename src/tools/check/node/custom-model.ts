@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { nearest } from '../../../core/base/text/nearest.js';
-import { transactionModels } from '../../../core/checkers/transactions/index.js';
-import { valueText } from '../../../core/models/exact-json.js';
-import { isRecord } from '../../../core/models/json.js';
-import type { Effect, Json, Model } from '../../../core/models/model.js';
-import { isBuiltIn, modelWith } from '../../../core/models/origin.js';
-import { modelNamed, models } from '../../../core/models/registry.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { importUserFile } from '../../../operations/load/custom-protocol.js';
+import { nearest } from '../../../core/base/text/nearest.ts';
+import { transactionModels } from '../../../core/checkers/transactions/index.ts';
+import { valueText } from '../../../core/models/exact-json.ts';
+import { isRecord } from '../../../core/models/json.ts';
+import type { Effect, Json, Model } from '../../../core/models/model.ts';
+import { isBuiltIn, modelWith } from '../../../core/models/origin.ts';
+import { modelNamed, models } from '../../../core/models/registry.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { importUserFile } from '../../../operations/load/custom-protocol.ts';
 
 /**
  * Loads the model that `--model` names, either a built-in one or the default export of a file.

@@ -1,17 +1,17 @@
 import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { invocation } from '../../../core/base/text/commands.js';
-import { HistoryProblem } from '../../../core/histories/problem.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { hasRoom } from '../../../io/engine.js';
-import { EncodingProblem, TextReader } from '../../../io/text-file.js';
-import { migrate } from '../../../operations/store/migrations/formats.js';
-import { withCauses } from '../misreading.js';
-import { historyError } from '../options.js';
-import type { ChooseTaker } from '../readers/first-events.js';
-import type { HistoryFile } from '../readers/normalise/normaliser.js';
-import { HistoryReader } from '../readers/reader.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { HistoryProblem } from '../../../core/histories/problem.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { hasRoom } from '../../../io/engine.ts';
+import { EncodingProblem, TextReader } from '../../../io/text-file.ts';
+import { migrate } from '../../../operations/store/migrations/formats.ts';
+import { withCauses } from '../misreading.ts';
+import { historyError } from '../options.ts';
+import type { ChooseTaker } from '../readers/first-events.ts';
+import type { HistoryFile } from '../readers/normalise/normaliser.ts';
+import { HistoryReader } from '../readers/reader.ts';
 
 /**
  * Streams a history, which may be gzipped and larger than memory. `-` is standard input.

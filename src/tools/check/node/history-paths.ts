@@ -1,12 +1,12 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { basename, dirname } from 'node:path/posix';
-import { invocation } from '../../../core/base/text/commands.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { expand, forwardSlashes, noSuchFile } from '../../../io/files.js';
-import { isPattern } from '../../../io/glob.js';
-import { decodeLeniently } from '../../../io/text-file.js';
-import { isCsvReport } from '../../../report/reporters/csv.js';
-import { resemblesCsvHistory } from '../readers/records/csv-header.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { expand, forwardSlashes, noSuchFile } from '../../../io/files.ts';
+import { isPattern } from '../../../io/glob.ts';
+import { decodeLeniently } from '../../../io/text-file.ts';
+import { isCsvReport } from '../../../report/reporters/csv.ts';
+import { resemblesCsvHistory } from '../readers/records/csv-header.ts';
 
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian|csv|tsv)(\.gz)?$/i;

@@ -1,10 +1,10 @@
-import { nameJobs } from '../../../operations/workers/pool/named-job.js';
+import { nameJobs } from '../../../operations/workers/pool/named-job.ts';
 
 export const checkJobs = nameJobs({
   checkHistory: async () => {
-    const { checkHistoryJob } = await import('../job.js');
-    const { loadModel } = await import('./custom-model.js');
-    const { readHistoryFile } = await import('./history-file.js');
+    const { checkHistoryJob } = await import('../job.ts');
+    const { loadModel } = await import('./custom-model.ts');
+    const { readHistoryFile } = await import('./history-file.ts');
     return checkHistoryJob({ loadModel, readHistoryFile });
   },
 });

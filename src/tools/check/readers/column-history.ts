@@ -1,6 +1,6 @@
-import { Column } from '../../../core/models/column.js';
-import type { Json } from '../../../core/models/model.js';
-import type { History, HistoryEvent } from '../../../core/workloads/history.js';
+import { Column } from '../../../core/models/column.ts';
+import type { Json } from '../../../core/models/model.ts';
+import type { History, HistoryEvent } from '../../../core/workloads/history.ts';
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const;
 

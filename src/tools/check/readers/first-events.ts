@@ -1,7 +1,7 @@
-import type { EventTaker, ParsedEvent } from '../../../core/histories/parsed-event.js';
-import { HistoryProblem } from '../../../core/histories/problem.js';
-import type { HistoryFile } from './normalise/normaliser.js';
-import type { Place } from './records/record-source.js';
+import type { EventTaker, ParsedEvent } from '../../../core/histories/parsed-event.ts';
+import { HistoryProblem } from '../../../core/histories/problem.ts';
+import type { HistoryFile } from './normalise/normaliser.ts';
+import type { Place } from './records/record-source.ts';
 
 /** The number of events from which the model of a history is inferred. */
 const FIRST_EVENTS = 5000;

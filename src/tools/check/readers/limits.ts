@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/models/model.js';
+import type { Json } from '../../../core/models/model.ts';
 
 /** Values are compared and printed by recursion. */
 export const MOST_LEVELS = 100;

@@ -1,9 +1,9 @@
 // A history is read in four stages: `io/text-file.ts` decodes its bytes, `records/` cuts the text into records
 // with fields, `normalise/` turns those into events in time order, and `model/` gives them the meaning of a model.
-import { type ChooseTaker, FirstEvents } from './first-events.js';
-import { type HistoryFile, Normaliser } from './normalise/normaliser.js';
-import { FORMAT_WITHIN_CHARACTERS, formatOf } from './records/format.js';
-import type { RecordSource } from './records/record-source.js';
+import { type ChooseTaker, FirstEvents } from './first-events.ts';
+import { type HistoryFile, Normaliser } from './normalise/normaliser.ts';
+import { FORMAT_WITHIN_CHARACTERS, formatOf } from './records/format.ts';
+import type { RecordSource } from './records/record-source.ts';
 
 /** Parses streamed text into events, and passes them to a taker that is chosen from the first ones. */
 export class HistoryReader {

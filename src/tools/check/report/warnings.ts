@@ -1,7 +1,7 @@
-import type { HistoryWarning } from '../../../core/histories/warnings.js';
-import type { CheckReport } from '../../../report/reporters/reporter.js';
-import { hang, printable, wrap } from '../../../report/terminal/text.js';
-import { glyphOf } from '../../../report/terminal/verdict.js';
+import type { HistoryWarning } from '../../../core/histories/warnings.ts';
+import type { CheckReport } from '../../../report/reporters/reporter.ts';
+import { hang, printable, wrap } from '../../../report/terminal/text.ts';
+import { glyphOf } from '../../../report/terminal/verdict.ts';
 
 /** The report on the conditions of a history, and the warnings that `withWarnings` adds to it. */
 export interface JudgedHistory {

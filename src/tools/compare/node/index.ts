@@ -1,21 +1,21 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { copyCommand } from '../../../core/base/text/commands.js';
-import { metricsOf } from '../../../core/metrics/registry.js';
-import { metricsOfScenario } from '../../../core/runner/scenario-metrics.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { CommonOptions } from '../../../operations/options.js';
-import { readSweep, scenariosIn } from '../../../operations/store/formats/read-report.js';
-import type { Stored } from '../../../operations/store/migrations/stored.js';
-import type { FurtherSeeds } from '../../../operations/sweeps/further-seeds.js';
-import { plainPainter } from '../../../report/painter.js';
-import type { Comparison, ScenarioComparison } from '../../../report/results/comparison.js';
-import type { ReportedScenario } from '../../../report/results/reported-scenario.js';
-import { compareScenarios, scenariosInDoubt } from '../compare.js';
-import { furtherSeedsOf } from '../doubts.js';
-import { comparisonText } from '../report/text.js';
-import { LEAST_SEEDS } from '../series.js';
-import { parseTolerance } from '../tolerance.js';
+import { copyCommand } from '../../../core/base/text/commands.ts';
+import { metricsOf } from '../../../core/metrics/registry.ts';
+import { metricsOfScenario } from '../../../core/runner/scenario-metrics.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { CommonOptions } from '../../../operations/options.ts';
+import { readSweep, scenariosIn } from '../../../operations/store/formats/read-report.ts';
+import type { Stored } from '../../../operations/store/migrations/stored.ts';
+import type { FurtherSeeds } from '../../../operations/sweeps/further-seeds.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import type { Comparison, ScenarioComparison } from '../../../report/results/comparison.ts';
+import type { ReportedScenario } from '../../../report/results/reported-scenario.ts';
+import { compareScenarios, scenariosInDoubt } from '../compare.ts';
+import { furtherSeedsOf } from '../doubts.ts';
+import { comparisonText } from '../report/text.ts';
+import { LEAST_SEEDS } from '../series.ts';
+import { parseTolerance } from '../tolerance.ts';
 
 /** Options of `compare`. */
 export interface CompareOptions extends Pick<CommonOptions, 'painter'> {

@@ -1,7 +1,7 @@
-import { asInvoked, viewCommand } from '../../../core/base/text/commands.js';
-import { figure } from '../../../core/base/text/quantities.js';
-import type { ComparedRow, ComparisonPage, NotableSeed, RegressedSeed } from '../../../report/page/comparison-page.js';
-import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
+import { asInvoked, viewCommand } from '../../../core/base/text/commands.ts';
+import { figure } from '../../../core/base/text/quantities.ts';
+import type { ComparedRow, ComparisonPage, NotableSeed, RegressedSeed } from '../../../report/page/comparison-page.ts';
+import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.ts';
 import {
   ACCEPT,
   cellsOf,
@@ -16,7 +16,7 @@ import {
   summaryOf,
   undecidedOf,
   worstSeedOf,
-} from './words.js';
+} from './words.ts';
 
 export function comparisonPage(comparison: Comparison): ComparisonPage {
   const scenarios = comparison.scenarios.map((scenario) => ({

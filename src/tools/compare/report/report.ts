@@ -1,13 +1,13 @@
-import { forStoring } from '../../../core/base/text/commands.js';
-import { changeLimit } from '../../../core/base/text/quantities.js';
-import type { CommandReport, ReportCase, ReportSuite } from '../../../report/reporters/command-report.js';
-import { byVerdict } from '../../../report/reporters/gate.js';
-import { escaped, fenced, folded } from '../../../report/reporters/markdown.js';
-import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
-import { plural, printable } from '../../../report/terminal/text.js';
-import { isSuccessRate } from '../tolerance.js';
-import { comparisonPage } from './page.js';
-import { comparisonText, scenarioLines } from './text.js';
+import { forStoring } from '../../../core/base/text/commands.ts';
+import { changeLimit } from '../../../core/base/text/quantities.ts';
+import type { CommandReport, ReportCase, ReportSuite } from '../../../report/reporters/command-report.ts';
+import { byVerdict } from '../../../report/reporters/gate.ts';
+import { escaped, fenced, folded } from '../../../report/reporters/markdown.ts';
+import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.ts';
+import { plural, printable } from '../../../report/terminal/text.ts';
+import { isSuccessRate } from '../tolerance.ts';
+import { comparisonPage } from './page.ts';
+import { comparisonText, scenarioLines } from './text.ts';
 import {
   ACCEPT,
   COLUMNS,
@@ -23,7 +23,7 @@ import {
   undecidedOf,
   worstSeedLines,
   worstSeedOf,
-} from './words.js';
+} from './words.ts';
 
 /** Converts a comparison to the format that reporters accept. */
 export function comparisonReport(comparison: Comparison): CommandReport {

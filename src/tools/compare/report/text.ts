@@ -1,9 +1,9 @@
-import { asInvoked } from '../../../core/base/text/commands.js';
-import type { TextLayout } from '../../../report/reporters/command-report.js';
-import type { Comparison, ScenarioComparison } from '../../../report/results/comparison.js';
-import { tableLines } from '../../../report/terminal/table.js';
-import { hang, plural, printable, stack, wrap } from '../../../report/terminal/text.js';
-import { glyphOf, verdictLine } from '../../../report/terminal/verdict.js';
+import { asInvoked } from '../../../core/base/text/commands.ts';
+import type { TextLayout } from '../../../report/reporters/command-report.ts';
+import type { Comparison, ScenarioComparison } from '../../../report/results/comparison.ts';
+import { tableLines } from '../../../report/terminal/table.ts';
+import { hang, plural, printable, stack, wrap } from '../../../report/terminal/text.ts';
+import { glyphOf, verdictLine } from '../../../report/terminal/verdict.ts';
 import {
   ACCEPT,
   COLUMNS,
@@ -19,7 +19,7 @@ import {
   summaryOf,
   undecidedOf,
   worstSeedOf,
-} from './words.js';
+} from './words.ts';
 
 const MARKS = { fail: 'fail', inconclusive: 'inconclusive', warning: 'inconclusive', note: 'not-judged' } as const;
 

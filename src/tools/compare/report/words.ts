@@ -1,13 +1,13 @@
-import { asInvoked } from '../../../core/base/text/commands.js';
-import { displayLabel } from '../../../core/base/text/names.js';
-import { changeSize, distinctFigures, figure, share } from '../../../core/base/text/quantities.js';
-import { LOST_WRITES } from '../../../core/metrics/availability/lost-writes.js';
-import { rankingOf } from '../../../core/metrics/metric.js';
-import { metricsOf } from '../../../core/metrics/registry.js';
-import { seedsInWords } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
-import { plural, printable } from '../../../report/terminal/text.js';
-import { TOLERANCE_MARGIN } from '../tolerance.js';
+import { asInvoked } from '../../../core/base/text/commands.ts';
+import { displayLabel } from '../../../core/base/text/names.ts';
+import { changeSize, distinctFigures, figure, share } from '../../../core/base/text/quantities.ts';
+import { LOST_WRITES } from '../../../core/metrics/availability/lost-writes.ts';
+import { rankingOf } from '../../../core/metrics/metric.ts';
+import { metricsOf } from '../../../core/metrics/registry.ts';
+import { seedsInWords } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.ts';
+import { plural, printable } from '../../../report/terminal/text.ts';
+import { TOLERANCE_MARGIN } from '../tolerance.ts';
 
 // This module defines the wording that all comparison reports share.
 

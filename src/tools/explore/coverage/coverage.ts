@@ -1,13 +1,13 @@
-import { hasCommands } from '../../../core/workloads/workload.js';
-import { bestPart, findingOf, type Progress } from '../passes/progress.js';
-import type { Setup } from '../passes/setup.js';
-import type { Coverage } from '../result.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import { NEVER } from '../search/budgets.js';
-import { observationsOf } from '../search/observations.js';
-import { evidenceGaps } from './evidence.js';
-import { assumptionsOf, fallbackInWords, gapsInCode } from './method.js';
-import { gapsInScenario } from './unchecked.js';
+import { hasCommands } from '../../../core/workloads/workload.ts';
+import { bestPart, findingOf, type Progress } from '../passes/progress.ts';
+import type { Setup } from '../passes/setup.ts';
+import type { Coverage } from '../result.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import { NEVER } from '../search/budgets.ts';
+import { observationsOf } from '../search/observations.ts';
+import { evidenceGaps } from './evidence.ts';
+import { assumptionsOf, fallbackInWords, gapsInCode } from './method.ts';
+import { gapsInScenario } from './unchecked.ts';
 
 /**
  * Derives what an exploration has covered so far. It changes nothing, so it can be called whenever a pass yields.

@@ -1,14 +1,14 @@
-import { isWrittenByUser } from '../../../core/runner/checks/check-traits.js';
-import { entering } from '../../../core/runner/checks/running-property.js';
-import { whyNothingIsChecked } from '../../../core/runner/diagnostics/checks/missing-evidence.js';
-import { listenerMethod } from '../../../core/sim/listening/listener.js';
-import { findingOf, type Progress } from '../passes/progress.js';
-import type { Setup } from '../passes/setup.js';
-import { Observers } from '../properties/property-listeners.js';
-import type { Coverage } from '../result.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import { observationsOf } from '../search/observations.js';
-import { type IdleProperty, uncheckedInSearch } from '../unchecked-properties.js';
+import { isWrittenByUser } from '../../../core/runner/checks/check-traits.ts';
+import { entering } from '../../../core/runner/checks/running-property.ts';
+import { whyNothingIsChecked } from '../../../core/runner/diagnostics/checks/missing-evidence.ts';
+import { listenerMethod } from '../../../core/sim/listening/listener.ts';
+import { findingOf, type Progress } from '../passes/progress.ts';
+import type { Setup } from '../passes/setup.ts';
+import { Observers } from '../properties/property-listeners.ts';
+import type { Coverage } from '../result.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import { observationsOf } from '../search/observations.ts';
+import { type IdleProperty, uncheckedInSearch } from '../unchecked-properties.ts';
 
 export type EvidenceGaps = Required<Pick<Coverage, 'unchecked' | 'account' | 'warnings'>>;
 

@@ -1,8 +1,8 @@
 // Describes the limits of the search's method: what it does not explore in the user's code, and what it assumes.
 
-import { unorderedProperties } from '../passes/order-check.js';
-import { type Fallback, opaqueConstruct, type Progress } from '../passes/progress.js';
-import type { Setup } from '../passes/setup.js';
+import { unorderedProperties } from '../passes/order-check.ts';
+import { type Fallback, opaqueConstruct, type Progress } from '../passes/progress.ts';
+import type { Setup } from '../passes/setup.ts';
 
 export function gapsInCode(setup: Setup, progress: Progress, changedVariables: readonly string[]): readonly string[] {
   const { runner } = progress.main;

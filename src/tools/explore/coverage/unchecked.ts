@@ -1,15 +1,15 @@
-import { isUpdate } from '../../../core/models/model.js';
-import { needsHistory } from '../../../core/runner/checks/check-traits.js';
-import { hasCommands } from '../../../core/workloads/workload.js';
-import { gapsWithoutFinalReads } from '../final-reads.js';
-import { ignoredFaults, outOfScope, unwalkedProperties } from '../out-of-scope.js';
-import type { Progress } from '../passes/progress.js';
-import type { Setup } from '../passes/setup.js';
-import { Observers } from '../properties/property-listeners.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import { answeredCommands, observationsOf } from '../search/observations.js';
-import { READS_HISTORY } from '../state/client-histories.js';
-import type { EvidenceGaps } from './evidence.js';
+import { isUpdate } from '../../../core/models/model.ts';
+import { needsHistory } from '../../../core/runner/checks/check-traits.ts';
+import { hasCommands } from '../../../core/workloads/workload.ts';
+import { gapsWithoutFinalReads } from '../final-reads.ts';
+import { ignoredFaults, outOfScope, unwalkedProperties } from '../out-of-scope.ts';
+import type { Progress } from '../passes/progress.ts';
+import type { Setup } from '../passes/setup.ts';
+import { Observers } from '../properties/property-listeners.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import { answeredCommands, observationsOf } from '../search/observations.ts';
+import { READS_HISTORY } from '../state/client-histories.ts';
+import type { EvidenceGaps } from './evidence.ts';
 
 const NEEDS_LATE_TIMER =
   'only runs with a late timer or skewed clocks violated it, as they do with a correct lease. To count those runs, set explore.pauses to 1';

@@ -1,17 +1,17 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import type { Ruling } from '../../../core/protocol/examples.js';
-import type { TraceRow } from '../../../core/runner/result.js';
-import { commandOf } from '../../../core/runner/steps/interpreter.js';
-import type { ScheduledStep } from '../../../core/runner/steps/scheduled-step.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Answer } from '../../../core/scenario/sections/examples/answer.js';
-import { stateTable } from '../../../core/scenario/sections/examples/state-table.js';
-import { TraceContext } from '../../../report/counterexample/trace-context.js';
-import { SEPARATOR } from '../../../report/terminal/answer.js';
-import type { ExplorationResult, FoundRun, SearchedOutcomes } from '../result.js';
-import { THE_STATE } from '../search/search-goal.js';
-import { assumptionsOf, permanentFaults, withoutOldMessages } from './assumptions.js';
-import { clusterOf, hasFaults, isUnchanged, outcomesOf, rulingOf } from './outcome-plan.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import type { Ruling } from '../../../core/protocol/examples.ts';
+import type { TraceRow } from '../../../core/runner/result.ts';
+import { commandOf } from '../../../core/runner/steps/interpreter.ts';
+import type { ScheduledStep } from '../../../core/runner/steps/scheduled-step.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Answer } from '../../../core/scenario/sections/examples/answer.ts';
+import { stateTable } from '../../../core/scenario/sections/examples/state-table.ts';
+import { TraceContext } from '../../../report/counterexample/trace-context.ts';
+import { SEPARATOR } from '../../../report/terminal/answer.ts';
+import type { ExplorationResult, FoundRun, SearchedOutcomes } from '../result.ts';
+import { THE_STATE } from '../search/search-goal.ts';
+import { assumptionsOf, permanentFaults, withoutOldMessages } from './assumptions.ts';
+import { clusterOf, hasFaults, isUnchanged, outcomesOf, rulingOf } from './outcome-plan.ts';
 
 type Claim = Omit<Answer, 'assumptions' | 'state'>;
 

@@ -1,10 +1,10 @@
-import { reconfigure } from '../../../core/faults/verbs/reconfigure.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { SEPARATOR } from '../../../report/terminal/answer.js';
-import { budgetsInWords } from '../budgets-in-words.js';
-import type { ExplorationResult } from '../result.js';
-import { AN_OUTCOME } from '../search/search-goal.js';
-import { clusterOf, hasFaults, outcomesOf } from './outcome-plan.js';
+import { reconfigure } from '../../../core/faults/verbs/reconfigure.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { SEPARATOR } from '../../../report/terminal/answer.ts';
+import { budgetsInWords } from '../budgets-in-words.ts';
+import type { ExplorationResult } from '../result.ts';
+import { AN_OUTCOME } from '../search/search-goal.ts';
+import { clusterOf, hasFaults, outcomesOf } from './outcome-plan.ts';
 
 const NO_OLD_MESSAGES = 'no message is in flight in the given state';
 

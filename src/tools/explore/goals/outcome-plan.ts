@@ -1,16 +1,16 @@
-import { link } from '../../../core/faults/verbs/link.js';
+import { link } from '../../../core/faults/verbs/link.ts';
 import {
   type Cluster,
   nextLeader,
   type OutcomesDefinition,
   type Ruling,
   type ServerView,
-} from '../../../core/protocol/examples.js';
-import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.js';
-import { requestsIn } from '../../../core/scenario/sections/examples/steps.js';
-import { optionsFor } from '../../../core/scenario/server-plans.js';
-import type { BudgetLevel } from '../search/budget-levels.js';
-import { Unexplorable } from '../unexplorable.js';
+} from '../../../core/protocol/examples.ts';
+import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.ts';
+import { requestsIn } from '../../../core/scenario/sections/examples/steps.ts';
+import { optionsFor } from '../../../core/scenario/server-plans.ts';
+import type { BudgetLevel } from '../search/budget-levels.ts';
+import { Unexplorable } from '../unexplorable.ts';
 
 /** @throws Unexplorable if the protocol has no outcomes */
 export function outcomesOf({ given, protocol: { name, examples, leaderRole } }: Scenario): OutcomesDefinition {

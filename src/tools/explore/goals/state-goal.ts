@@ -1,11 +1,11 @@
-import { isRecord } from '../../../core/models/json.js';
-import type { ServerState, ServerView } from '../../../core/protocol/examples.js';
-import type { Steering } from '../../../core/runner/steps/steering.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
-import type { Machine } from '../../../core/sim/process/machine.js';
-import { AN_OUTCOME, THE_STATE } from '../search/search-goal.js';
-import { clusterOf, outcomesOf } from './outcome-plan.js';
+import { isRecord } from '../../../core/models/json.ts';
+import type { ServerState, ServerView } from '../../../core/protocol/examples.ts';
+import type { Steering } from '../../../core/runner/steps/steering.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
+import type { Machine } from '../../../core/sim/process/machine.ts';
+import { AN_OUTCOME, THE_STATE } from '../search/search-goal.ts';
+import { clusterOf, outcomesOf } from './outcome-plan.ts';
 
 /** A goal that depends on the state of all servers. */
 export interface StateGoal {

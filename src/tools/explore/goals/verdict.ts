@@ -1,8 +1,8 @@
-import type { Verdict } from '../../../core/runner/result.js';
-import { explorationVerdict } from '../../../core/verdicts/exploration.js';
-import { verdictOfFact } from '../../../core/verdicts/verdicts.js';
-import type { ExplorationResult } from '../result.js';
-import { AN_OUTCOME } from '../search/search-goal.js';
+import type { Verdict } from '../../../core/runner/result.ts';
+import { explorationVerdict } from '../../../core/verdicts/exploration.ts';
+import { verdictOfFact } from '../../../core/verdicts/verdicts.ts';
+import type { ExplorationResult } from '../result.ts';
+import { AN_OUTCOME } from '../search/search-goal.ts';
 
 /** A list of outcomes passes only if it is complete, even if it is empty. */
 export function verdictOfSearch(result: Omit<ExplorationResult, 'verdict'>): Verdict {

@@ -1,8 +1,8 @@
-import type { Schedule, Takeover } from '../../../core/runner/steps/schedule.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { drawsRequests, scheduledScenario } from '../explored-scenario.js';
-import { SchedulePlayer } from '../replay/play.js';
-import { takeoverAt } from './hands-on.js';
+import type { Schedule, Takeover } from '../../../core/runner/steps/schedule.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { drawsRequests, scheduledScenario } from '../explored-scenario.ts';
+import { SchedulePlayer } from '../replay/play.ts';
+import { takeoverAt } from './hands-on.ts';
 
 /** A point in a schedule. `events` counts the events before the schedule's own takeover, and then its steps. */
 type BranchPoint = Pick<Takeover, 'events' | 'atUs'>;

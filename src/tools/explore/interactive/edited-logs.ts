@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { type Document, writeDocument } from '../../../core/scenario/text/document.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Document, writeDocument } from '../../../core/scenario/text/document.ts';
 
 /** One server in the player's editor of logs. */
 export interface EditedServer {

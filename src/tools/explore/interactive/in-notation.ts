@@ -1,6 +1,6 @@
-import type { Status } from '../../../core/sim/world.js';
-import type { Notation } from '../../../report/counterexample/notation.js';
-import type { Position } from './position.js';
+import type { Status } from '../../../core/sim/world.ts';
+import type { Notation } from '../../../report/counterexample/notation.ts';
+import type { Position } from './position.ts';
 
 /** Formats the node states and messages of a hands-on session in the notation that the protocol's picture uses. */
 export function inNotation(position: Position, { value }: Notation): Position {

@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Status } from '../../../core/sim/world.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Status } from '../../../core/sim/world.ts';
 
 /** The state of a hands-on session and the choices that it offers, as plain data. */
 export interface Position {

@@ -1,16 +1,16 @@
-import { instant } from '../../../core/base/text/quantities.js';
-import { SteppedRun } from '../../../core/runner/stepped-run.js';
-import type { Takeover } from '../../../core/runner/steps/schedule.js';
-import { DISK_FIELDS, LINK_FIELDS } from '../../../core/scenario/fields/table.js';
-import { loadScenarios } from '../../../core/scenario/load.js';
-import { hasTimerPhases } from '../../../core/scenario/periods/periods.js';
-import type { Registry } from '../../../core/scenario/registry.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { type Document, writeDocument } from '../../../core/scenario/text/document.js';
-import { CommandError } from '../../../core/scenario/text/step-syntax.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
-import type { HandsOnSession } from './hands-on.js';
-import { eventsOf, stepsOfSession } from './steps-of-session.js';
+import { instant } from '../../../core/base/text/quantities.ts';
+import { SteppedRun } from '../../../core/runner/stepped-run.ts';
+import type { Takeover } from '../../../core/runner/steps/schedule.ts';
+import { DISK_FIELDS, LINK_FIELDS } from '../../../core/scenario/fields/table.ts';
+import { loadScenarios } from '../../../core/scenario/load.ts';
+import { hasTimerPhases } from '../../../core/scenario/periods/periods.ts';
+import type { Registry } from '../../../core/scenario/registry.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Document, writeDocument } from '../../../core/scenario/text/document.ts';
+import { CommandError } from '../../../core/scenario/text/step-syntax.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
+import type { HandsOnSession } from './hands-on.ts';
+import { eventsOf, stepsOfSession } from './steps-of-session.ts';
 
 const SECOND_US = 1_000_000;
 

@@ -1,10 +1,10 @@
-import { asMilliseconds } from '../../../core/base/text/written-durations.js';
-import type { TraceRow } from '../../../core/runner/result.js';
-import { commandOf, Interpreter } from '../../../core/runner/steps/interpreter.js';
-import { LONGEST_PLAY_MS, withCommand } from '../../../core/runner/steps/play-command.js';
-import type { Takeover } from '../../../core/runner/steps/schedule.js';
-import { parseCommand } from '../../../core/scenario/text/step-syntax.js';
-import { HandsOnSession } from './hands-on.js';
+import { asMilliseconds } from '../../../core/base/text/written-durations.ts';
+import type { TraceRow } from '../../../core/runner/result.ts';
+import { commandOf, Interpreter } from '../../../core/runner/steps/interpreter.ts';
+import { LONGEST_PLAY_MS, withCommand } from '../../../core/runner/steps/play-command.ts';
+import type { Takeover } from '../../../core/runner/steps/schedule.ts';
+import { parseCommand } from '../../../core/scenario/text/step-syntax.ts';
+import { HandsOnSession } from './hands-on.ts';
 
 const PLAY_ON = `play ${LONGEST_PLAY_MS}ms`;
 

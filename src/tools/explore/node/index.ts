@@ -1,14 +1,14 @@
 import { totalmem } from 'node:os';
-import { invocation } from '../../../core/base/text/commands.js';
-import { nearest } from '../../../core/base/text/nearest.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { Answer } from '../../../core/scenario/sections/examples/answer.js';
-import { verdictOfFact } from '../../../core/verdicts/verdicts.js';
-import { OutputError } from '../../../io/write-all.js';
-import { parseChanges } from '../../../operations/load/changes.js';
-import { onlySubject, type ScenarioInput, selectScenarios } from '../../../operations/load/select.js';
-import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.js';
+import { invocation } from '../../../core/base/text/commands.ts';
+import { nearest } from '../../../core/base/text/nearest.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { Answer } from '../../../core/scenario/sections/examples/answer.ts';
+import { verdictOfFact } from '../../../core/verdicts/verdicts.ts';
+import { OutputError } from '../../../io/write-all.ts';
+import { parseChanges } from '../../../operations/load/changes.ts';
+import { onlySubject, type ScenarioInput, selectScenarios } from '../../../operations/load/select.ts';
+import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.ts';
 import {
   artifactNames,
   artifactOf,
@@ -16,22 +16,22 @@ import {
   type OutputOptions,
   outputDirOf,
   writeArtifact,
-} from '../../../operations/store/formats/artifact.js';
-import { parseInteger } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { type WorkerPool, withPool } from '../../../operations/workers/pool/pool.js';
-import { Stop, type StopReason } from '../../../operations/workers/pool/stop.js';
-import { labelOf } from '../../../report/label.js';
-import { plainPainter } from '../../../report/painter.js';
-import { goalOf } from '../answer-question.js';
-import { answerOf } from '../goals/answer-of.js';
-import { stateGoalOf } from '../goals/state-goal.js';
-import { verdictOfSearch } from '../goals/verdict.js';
-import type { ExploreEnd, ExploreState } from '../job.js';
-import { type Explored, exploredHeadline, exploredReport } from '../report.js';
-import type { FoundRun, Outcome, SearchedOutcomes } from '../result.js';
-import { AN_OUTCOME, type Question, THE_STATE, twoLeaders } from '../search/search-goal.js';
-import { exploreJobs } from './jobs.js';
+} from '../../../operations/store/formats/artifact.ts';
+import { parseInteger } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { type WorkerPool, withPool } from '../../../operations/workers/pool/pool.ts';
+import { Stop, type StopReason } from '../../../operations/workers/pool/stop.ts';
+import { labelOf } from '../../../report/label.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import { goalOf } from '../answer-question.ts';
+import { answerOf } from '../goals/answer-of.ts';
+import { stateGoalOf } from '../goals/state-goal.ts';
+import { verdictOfSearch } from '../goals/verdict.ts';
+import type { ExploreEnd, ExploreState } from '../job.ts';
+import { type Explored, exploredHeadline, exploredReport } from '../report.ts';
+import type { FoundRun, Outcome, SearchedOutcomes } from '../result.ts';
+import { AN_OUTCOME, type Question, THE_STATE, twoLeaders } from '../search/search-goal.ts';
+import { exploreJobs } from './jobs.ts';
 
 /** The progress of an exploration. */
 export interface ExploreProgress {

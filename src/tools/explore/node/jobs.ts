@@ -1,10 +1,10 @@
-import { nameJobs } from '../../../operations/workers/pool/named-job.js';
+import { nameJobs } from '../../../operations/workers/pool/named-job.ts';
 
 export const exploreJobs = nameJobs({
   explore: async () => {
-    const { exploreJob } = await import('../job.js');
-    const { watchModuleState } = await import('../../../operations/load/isolation/module-state.js');
+    const { exploreJob } = await import('../job.ts');
+    const { watchModuleState } = await import('../../../operations/load/isolation/module-state.ts');
     return exploreJob(watchModuleState);
   },
-  play: async () => (await import('../job.js')).playJob,
+  play: async () => (await import('../job.ts')).playJob,
 });

@@ -1,7 +1,7 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import { missedOutcome } from '../errors.js';
-import { opaqueConstruct, type Progress, withMain } from './progress.js';
-import { newSearch, type Setup } from './setup.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import { missedOutcome } from '../errors.ts';
+import { opaqueConstruct, type Progress, withMain } from './progress.ts';
+import { newSearch, type Setup } from './setup.ts';
 
 /** The number of states to cross-check. The higher limit applies if the protocol may have hidden state. */
 const CROSS_CHECK_STATES = { plain: 500, opaque: 5000 };

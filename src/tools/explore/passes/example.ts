@@ -1,10 +1,10 @@
-import { STEPS } from '../../../core/runner/steps/example-error.js';
-import { failedSteps } from '../errors.js';
-import { cutsOf, viewsOf } from '../goals/state-goal.js';
-import { SchedulePlayer } from '../replay/play.js';
-import { AN_OUTCOME } from '../search/search-goal.js';
-import type { Progress } from './progress.js';
-import type { Setup } from './setup.js';
+import { STEPS } from '../../../core/runner/steps/example-error.ts';
+import { failedSteps } from '../errors.ts';
+import { cutsOf, viewsOf } from '../goals/state-goal.ts';
+import { SchedulePlayer } from '../replay/play.ts';
+import { AN_OUTCOME } from '../search/search-goal.ts';
+import type { Progress } from './progress.ts';
+import type { Setup } from './setup.ts';
 
 /**
  * Plays the `given` and `steps` of a worked example, which may violate a property before the search begins.

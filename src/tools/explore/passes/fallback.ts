@@ -1,7 +1,7 @@
-import { rethrowIfInternal } from '../../../core/base/assert.js';
-import { Divergence } from '../replay/replay.js';
-import { type Fallback, opaqueConstruct, type Progress, withMain } from './progress.js';
-import { newSearch, type Setup } from './setup.js';
+import { rethrowIfInternal } from '../../../core/base/assert.ts';
+import { Divergence } from '../replay/replay.ts';
+import { type Fallback, opaqueConstruct, type Progress, withMain } from './progress.ts';
+import { newSearch, type Setup } from './setup.ts';
 
 /**
  * Replaces the main search with one by re-execution, which has not begun. Any error may be caused by state that a

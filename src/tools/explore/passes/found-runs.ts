@@ -1,17 +1,17 @@
 // Replays in the engine what a search has found. Only a run that the engine reproduces is reported.
 
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import { falseAlarm, unreproducedOutcome } from '../errors.js';
-import { viewsOf } from '../goals/state-goal.js';
-import { type PlayedRun, playSchedule, ScheduleMismatch, SchedulePlayer, withFinalSyncs } from '../replay/play.js';
-import { withTimelyTimers } from '../replay/timely.js';
-import type { FoundRun } from '../result.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import type { Finding } from '../search/search.js';
-import { AN_OUTCOME } from '../search/search-goal.js';
-import { scheduleOf } from './late-timers.js';
-import { findingOf, type Progress } from './progress.js';
-import { type Setup, withoutProperties } from './setup.js';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import { falseAlarm, unreproducedOutcome } from '../errors.ts';
+import { viewsOf } from '../goals/state-goal.ts';
+import { type PlayedRun, playSchedule, ScheduleMismatch, SchedulePlayer, withFinalSyncs } from '../replay/play.ts';
+import { withTimelyTimers } from '../replay/timely.ts';
+import type { FoundRun } from '../result.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import type { Finding } from '../search/search.ts';
+import { AN_OUTCOME } from '../search/search-goal.ts';
+import { scheduleOf } from './late-timers.ts';
+import { findingOf, type Progress } from './progress.ts';
+import { type Setup, withoutProperties } from './setup.ts';
 
 /** @throws Divergence */
 export function confirmOutcomes(setup: Setup, { main }: Progress): void {

@@ -1,14 +1,14 @@
 // Sets aside the violations that need a late timer, if nothing says that the protocol must tolerate one.
 
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.js';
-import { hasCommands } from '../../../core/workloads/workload.js';
-import { playSchedule, ScheduleMismatch } from '../replay/play.js';
-import { scheduledSteps } from '../replay/schedule.js';
-import { withTimelyTimers } from '../replay/timely.js';
-import type { Finding } from '../search/search.js';
-import { AN_OUTCOME, type Question } from '../search/search-goal.js';
-import type { HandlerRunner } from '../state/handler-runner.js';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.ts';
+import { hasCommands } from '../../../core/workloads/workload.ts';
+import { playSchedule, ScheduleMismatch } from '../replay/play.ts';
+import { scheduledSteps } from '../replay/schedule.ts';
+import { withTimelyTimers } from '../replay/timely.ts';
+import type { Finding } from '../search/search.ts';
+import { AN_OUTCOME, type Question } from '../search/search-goal.ts';
+import type { HandlerRunner } from '../state/handler-runner.ts';
 
 /** The part of a `Setup` that turns a path into a run. */
 interface Searched {

@@ -1,11 +1,11 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { BoundedSearch, Method } from '../search/bounded-search.js';
-import type { BudgetLevel } from '../search/budget-levels.js';
-import { answeredCommands } from '../search/observations.js';
-import { hasSettledAll, needsRelaxing } from './open-outcomes.js';
-import { bestPart, findingOf, type Progress } from './progress.js';
-import { SAMPLES, withReplays } from './sampled-replays.js';
-import type { Setup } from './setup.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { BoundedSearch, Method } from '../search/bounded-search.ts';
+import type { BudgetLevel } from '../search/budget-levels.ts';
+import { answeredCommands } from '../search/observations.ts';
+import { hasSettledAll, needsRelaxing } from './open-outcomes.ts';
+import { bestPart, findingOf, type Progress } from './progress.ts';
+import { SAMPLES, withReplays } from './sampled-replays.ts';
+import type { Setup } from './setup.ts';
 
 /** The maximum number of states for a preliminary level. */
 const PRELIMINARY_STATES: Readonly<Record<Method, number>> = { snapshots: 150_000, 're-execution': 2000 };

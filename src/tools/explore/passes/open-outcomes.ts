@@ -1,8 +1,8 @@
 // Decides whether a search for outcomes needs the levels that relax the default budgets.
 
-import { clusterOf, outcomesOf, rulingOf } from '../goals/outcome-plan.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import type { Setup } from './setup.js';
+import { clusterOf, outcomesOf, rulingOf } from '../goals/outcome-plan.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import type { Setup } from './setup.ts';
 
 /**
  * The default budgets suit a cluster without a leader. A sitting leader can still replicate, step down or crash, and

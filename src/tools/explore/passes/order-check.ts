@@ -1,7 +1,7 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import { Observers } from '../properties/property-listeners.js';
-import { findingOf, type Progress, withMain } from './progress.js';
-import { newSearch, type Setup } from './setup.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import { Observers } from '../properties/property-listeners.ts';
+import { findingOf, type Progress, withMain } from './progress.ts';
+import { newSearch, type Setup } from './setup.ts';
 
 /** The number of states to search again with the order of the maps and sets in users' properties. */
 const ORDERED_STATES = 20_000;

@@ -1,8 +1,8 @@
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import { type Progress, withMain } from './progress.js';
-import { newSearch, type Setup } from './setup.js';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import { type Progress, withMain } from './progress.ts';
+import { newSearch, type Setup } from './setup.ts';
 
 /** The number of states to search from each alternative initial state. */
 const START_STATES = 10_000;

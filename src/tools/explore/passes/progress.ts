@@ -1,9 +1,9 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import { Observers } from '../properties/property-listeners.js';
-import type { ExplorationResult, PartCovered } from '../result.js';
-import type { BoundedSearch } from '../search/bounded-search.js';
-import type { Finding } from '../search/search.js';
-import { newSearch, type Setup } from './setup.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import { Observers } from '../properties/property-listeners.ts';
+import type { ExplorationResult, PartCovered } from '../result.ts';
+import type { BoundedSearch } from '../search/bounded-search.ts';
+import type { Finding } from '../search/search.ts';
+import { newSearch, type Setup } from './setup.ts';
 
 /**
  * One stage of an exploration. It returns a new `Progress`, and leaves the one that it was given as it is. The caller

@@ -1,9 +1,9 @@
-import { Observers } from '../properties/property-listeners.js';
-import { validate } from '../search/validation.js';
-import { withoutSnapshots } from './fallback.js';
-import { countsAsViolation } from './late-timers.js';
-import { findingOf, type Progress } from './progress.js';
-import { type Setup, withoutProperties } from './setup.js';
+import { Observers } from '../properties/property-listeners.ts';
+import { validate } from '../search/validation.ts';
+import { withoutSnapshots } from './fallback.ts';
+import { countsAsViolation } from './late-timers.ts';
+import { findingOf, type Progress } from './progress.ts';
+import { type Setup, withoutProperties } from './setup.ts';
 
 /** The number of paths to replay each time the state count doubles, and at the end of the search. */
 export const SAMPLES = { during: 4, atEnd: 64 };

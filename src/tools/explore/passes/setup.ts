@@ -1,17 +1,17 @@
-import type { Operation } from '../../../core/models/model.js';
-import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.js';
-import { hasCommands } from '../../../core/workloads/workload.js';
-import { refuseTimed } from '../errors.js';
-import { exploredScenario } from '../explored-scenario.js';
-import { withoutFinalReads } from '../final-reads.js';
-import { outcomeLevels, outcomePlanOf } from '../goals/outcome-plan.js';
-import { EarlierViews } from '../goals/state-goal.js';
-import { watchingTime } from '../properties/time-watch.js';
-import { mayNeedTimelyTimers } from '../replay/timely.js';
-import { BoundedSearch, type BoundedSearchOptions, type Method } from '../search/bounded-search.js';
-import { type BudgetLevel, budgetLevels, levelsInTurn } from '../search/budget-levels.js';
-import { AN_OUTCOME, type Question } from '../search/search-goal.js';
-import { countsAsViolation } from './late-timers.js';
+import type { Operation } from '../../../core/models/model.ts';
+import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.ts';
+import { hasCommands } from '../../../core/workloads/workload.ts';
+import { refuseTimed } from '../errors.ts';
+import { exploredScenario } from '../explored-scenario.ts';
+import { withoutFinalReads } from '../final-reads.ts';
+import { outcomeLevels, outcomePlanOf } from '../goals/outcome-plan.ts';
+import { EarlierViews } from '../goals/state-goal.ts';
+import { watchingTime } from '../properties/time-watch.ts';
+import { mayNeedTimelyTimers } from '../replay/timely.ts';
+import { BoundedSearch, type BoundedSearchOptions, type Method } from '../search/bounded-search.ts';
+import { type BudgetLevel, budgetLevels, levelsInTurn } from '../search/budget-levels.ts';
+import { AN_OUTCOME, type Question } from '../search/search-goal.ts';
+import { countsAsViolation } from './late-timers.ts';
 
 /** What all passes of an exploration share. */
 export interface Setup {

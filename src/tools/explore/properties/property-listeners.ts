@@ -1,15 +1,15 @@
-import type { PropertyDefinition } from '../../../core/checkers/property.js';
-import { ignoredVerdicts, unusedCallbacks } from '../../../core/runner/checks/property-mistakes.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { FeedTable } from '../../../core/sim/listening/feed-table.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { InitialState, PropertyMonitor, Violation } from '../search/system.js';
-import { PairTable } from '../search/tables.js';
-import { ClientHistories } from '../state/client-histories.js';
-import type { HandlerRunner, ListenerSet } from '../state/handler-runner.js';
-import type { Transition } from '../state/local-state.js';
-import { PropertyStates, type PropertyStep } from './property-states.js';
+import type { PropertyDefinition } from '../../../core/checkers/property.ts';
+import { ignoredVerdicts, unusedCallbacks } from '../../../core/runner/checks/property-mistakes.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { FeedTable } from '../../../core/sim/listening/feed-table.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { InitialState, PropertyMonitor, Violation } from '../search/system.ts';
+import { PairTable } from '../search/tables.ts';
+import { ClientHistories } from '../state/client-histories.ts';
+import type { HandlerRunner, ListenerSet } from '../state/handler-runner.ts';
+import type { Transition } from '../state/local-state.ts';
+import { PropertyStates, type PropertyStep } from './property-states.ts';
 
 /** The next observer state, given the states of the nodes that the properties read. */
 interface Reading {

@@ -1,16 +1,16 @@
-import { isBuiltIn, type PropertyContext, type PropertyDefinition } from '../../../core/checkers/property.js';
-import { ObjectStates, type Saved } from '../../../core/models/object-states.js';
-import { PropertyChecker } from '../../../core/runner/checks/property-checker.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import { callbackNames } from '../../../core/sim/listening/listener-index.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { HistoryRecorder } from '../../../core/workloads/history-recorder.js';
-import { READS_HISTORY } from '../state/client-histories.js';
-import type { HandlerRunner } from '../state/handler-runner.js';
-import type { Transition } from '../state/local-state.js';
-import { undecidedIn } from './undecided.js';
-import { WatchedWorld } from './watched-world.js';
+import { isBuiltIn, type PropertyContext, type PropertyDefinition } from '../../../core/checkers/property.ts';
+import { ObjectStates, type Saved } from '../../../core/models/object-states.ts';
+import { PropertyChecker } from '../../../core/runner/checks/property-checker.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import { callbackNames } from '../../../core/sim/listening/listener-index.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { HistoryRecorder } from '../../../core/workloads/history-recorder.ts';
+import { READS_HISTORY } from '../state/client-histories.ts';
+import type { HandlerRunner } from '../state/handler-runner.ts';
+import type { Transition } from '../state/local-state.ts';
+import { undecidedIn } from './undecided.ts';
+import { WatchedWorld } from './watched-world.ts';
 
 /** A property's response to a transition, given the states of the nodes that it read. */
 export interface PropertyStep {

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import { constant } from '../../../core/models/object-states.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { World } from '../../../core/sim/world.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import { constant } from '../../../core/models/object-states.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { World } from '../../../core/sim/world.ts';
 
 /**
  * Wraps custom properties to detect whether they depend on anything that the order of events does not determine: time,

@@ -1,8 +1,8 @@
-import type { Disk } from '../../../core/sim/disk/disk-types.js';
-import { Membership } from '../../../core/sim/membership.js';
-import type { Message, Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { Status, World } from '../../../core/sim/world.js';
+import type { Disk } from '../../../core/sim/disk/disk-types.ts';
+import { Membership } from '../../../core/sim/membership.ts';
+import type { Message, Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { Status, World } from '../../../core/sim/world.ts';
 
 /** Tracks what a property reads. */
 export interface ReadTracker {

@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.js';
-import { PropertyChecker } from '../../../core/runner/checks/property-checker.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import { callbackNames } from '../../../core/sim/listening/listener-index.js';
-import type { World } from '../../../core/sim/world.js';
-import { HistoryRecorder } from '../../../core/workloads/history-recorder.js';
+import type { PropertyContext, PropertyDefinition } from '../../../core/checkers/property.ts';
+import { PropertyChecker } from '../../../core/runner/checks/property-checker.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import { callbackNames } from '../../../core/sim/listening/listener-index.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { HistoryRecorder } from '../../../core/workloads/history-recorder.ts';
 
 /** Whether a property checks events as they happen, directly or through shared listeners. */
 export function isCheckedLive(property: PropertyDefinition, scenario: Scenario, world: World): boolean {

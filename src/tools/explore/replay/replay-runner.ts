@@ -1,15 +1,15 @@
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Machine } from '../../../core/sim/process/machine.js';
-import { type Action, type ActionKind, FIRE_TIMER } from '../search/action.js';
-import type { InitialState, PathTo, PropertyMonitor, TransitionSystem, Violation } from '../search/system.js';
-import { isTooEarly } from '../state/client-histories.js';
-import type { HandlerRunner } from '../state/handler-runner.js';
-import type { NodeState, Transition } from '../state/local-state.js';
-import { timersOf } from '../state/node-states.js';
-import type { SteppedClock } from '../state/stepped-clock.js';
-import type { SchedulePlayer } from './play.js';
-import { type Effects, keyOf, Replay } from './replay.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Machine } from '../../../core/sim/process/machine.ts';
+import { type Action, type ActionKind, FIRE_TIMER } from '../search/action.ts';
+import type { InitialState, PathTo, PropertyMonitor, TransitionSystem, Violation } from '../search/system.ts';
+import { isTooEarly } from '../state/client-histories.ts';
+import type { HandlerRunner } from '../state/handler-runner.ts';
+import type { NodeState, Transition } from '../state/local-state.ts';
+import { timersOf } from '../state/node-states.ts';
+import type { SteppedClock } from '../state/stepped-clock.ts';
+import type { SchedulePlayer } from './play.ts';
+import { type Effects, keyOf, Replay } from './replay.ts';
 
 /** The results of checking the properties on a path, both during the run and at its end. */
 interface Checked {

@@ -1,13 +1,13 @@
-import { keepingContents } from '../../../core/models/json.js';
-import { isLocalTime } from '../../../core/models/object-states.js';
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { PathStep } from '../search/system.js';
-import type { HandlerRunner } from '../state/handler-runner.js';
-import type { Transition } from '../state/local-state.js';
-import { ScheduleMismatch, SchedulePlayer } from './play.js';
-import { scheduledSteps } from './schedule.js';
+import { keepingContents } from '../../../core/models/json.ts';
+import { isLocalTime } from '../../../core/models/object-states.ts';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { PathStep } from '../search/system.ts';
+import type { HandlerRunner } from '../state/handler-runner.ts';
+import type { Transition } from '../state/local-state.ts';
+import { ScheduleMismatch, SchedulePlayer } from './play.ts';
+import { scheduledSteps } from './schedule.ts';
 
 /**
  * Thrown if a replay on fresh nodes differs from what the search recorded. The message describes the first difference.

@@ -1,7 +1,7 @@
-import type { ScheduledStep } from '../../../core/runner/steps/scheduled-step.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { type Action, CRASH, DELIVER, FINISH_SYNC, FIRE_TIMER, PAUSE, RESTART } from '../search/action.js';
-import type { PathStep } from '../search/system.js';
+import type { ScheduledStep } from '../../../core/runner/steps/scheduled-step.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { type Action, CRASH, DELIVER, FINISH_SYNC, FIRE_TIMER, PAUSE, RESTART } from '../search/action.ts';
+import type { PathStep } from '../search/system.ts';
 
 export type { ScheduledStep };
 

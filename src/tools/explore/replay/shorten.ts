@@ -1,9 +1,9 @@
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { scheduledScenario } from '../explored-scenario.js';
-import { SchedulePlayer } from './play.js';
-import type { ScheduledStep } from './schedule.js';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { scheduledScenario } from '../explored-scenario.ts';
+import { SchedulePlayer } from './play.ts';
+import type { ScheduledStep } from './schedule.ts';
 
 /** The maximum number of steps that are played to shorten one schedule. */
 const MOST_STEPS = 400_000;

@@ -1,12 +1,12 @@
 // A search may fire any timer that is set, but only a paused process fires a timer after one that is due later.
 
-import { faultNamed } from '../../../core/faults/traits.js';
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import { dueUsOf } from '../../../core/runner/steps/scheduled-queue.js';
-import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { SchedulePlayer } from './play.js';
-import type { ScheduledStep } from './schedule.js';
+import { faultNamed } from '../../../core/faults/traits.ts';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import { dueUsOf } from '../../../core/runner/steps/scheduled-queue.ts';
+import type { ExplorePlan, Scenario } from '../../../core/scenario/scenario.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { SchedulePlayer } from './play.ts';
+import type { ScheduledStep } from './schedule.ts';
 
 /** The maximum number of timers to add to a schedule. A periodic timer may be due many times. */
 const MOST_ADDED = 1000;

@@ -1,4 +1,4 @@
-import type { Message, NodeId } from '../../../core/sim/message.js';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
 
 /** A message arrives. */
 export const DELIVER = 0;

@@ -1,4 +1,4 @@
-import type { ExplorePlan } from '../../../core/scenario/scenario.js';
+import type { ExplorePlan } from '../../../core/scenario/scenario.ts';
 
 /** The budgets of one search. */
 export interface BudgetLevel {

@@ -1,7 +1,7 @@
-import type { ExplorePlan } from '../../../core/scenario/scenario.js';
-import { LOST_PATIENCE } from '../../../core/workloads/command-client.js';
-import { Unexplorable } from '../unexplorable.js';
-import type { Action } from './action.js';
+import type { ExplorePlan } from '../../../core/scenario/scenario.ts';
+import { LOST_PATIENCE } from '../../../core/workloads/command-client.ts';
+import { Unexplorable } from '../unexplorable.ts';
+import type { Action } from './action.ts';
 
 /** Pseudo-budgets for actions that are always, or never, allowed. */
 export const UNLIMITED = -1;

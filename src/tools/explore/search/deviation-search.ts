@@ -1,7 +1,7 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Transition } from '../state/local-state.js';
-import { KEPT, LATE, Layer, LOST, mixHigh, mixLow, NONE, partOf, Search, TAKEN } from './search.js';
-import type { Integers } from './tables.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Transition } from '../state/local-state.ts';
+import { KEPT, LATE, Layer, LOST, mixHigh, mixLow, NONE, partOf, Search, TAKEN } from './search.ts';
+import type { Integers } from './tables.ts';
 
 const NOTHING: readonly number[] = [];
 

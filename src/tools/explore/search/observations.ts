@@ -1,7 +1,7 @@
-import type { Operation } from '../../../core/models/model.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { BoundedSearch } from './bounded-search.js';
+import type { Operation } from '../../../core/models/model.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { BoundedSearch } from './bounded-search.ts';
 
 /** Lists what the nodes have observed in any run of a search. */
 export function observationsOf({ system, monitor, search }: BoundedSearch): readonly Observation[] {

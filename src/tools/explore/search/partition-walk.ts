@@ -1,12 +1,12 @@
-import type { Reply } from '../../../core/models/client.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { contactedServers } from '../../../core/scenario/server-classes.js';
-import type { SimulationEvent } from '../../../core/sim/events/event.js';
-import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.js';
-import { Choices } from '../../../core/workloads/choices.js';
-import { PhaseNetwork } from './phase-network.js';
-import { StaleMessages } from './stale-messages.js';
-import { type Walk, WalkedRun } from './walked-run.js';
+import type { Reply } from '../../../core/models/client.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { contactedServers } from '../../../core/scenario/server-classes.ts';
+import type { SimulationEvent } from '../../../core/sim/events/event.ts';
+import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.ts';
+import { Choices } from '../../../core/workloads/choices.ts';
+import { PhaseNetwork } from './phase-network.ts';
+import { StaleMessages } from './stale-messages.ts';
+import { type Walk, WalkedRun } from './walked-run.ts';
 
 /** The maximum number of steps in one walk. */
 const LENGTH = 1500;

@@ -1,4 +1,4 @@
-import { drawIndex, drawOne, drawSome, type RandomStream } from '../../../core/sim/random/random.js';
+import { drawIndex, drawOne, drawSome, type RandomStream } from '../../../core/sim/random/random.ts';
 
 /** Decides which servers can reach each other in each phase of a walk. One group is active, and the rest is cut off. */
 export class PhaseNetwork {

@@ -1,9 +1,9 @@
-import type { Reply } from '../../../core/models/client.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { SimulationEvent } from '../../../core/sim/events/event.js';
-import { drawIndex, drawOne, drawSome, type RandomStream } from '../../../core/sim/random/random.js';
-import { LOST_PATIENCE } from '../../../core/workloads/command-client.js';
-import { type Walk, WalkedRun } from './walked-run.js';
+import type { Reply } from '../../../core/models/client.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { SimulationEvent } from '../../../core/sim/events/event.ts';
+import { drawIndex, drawOne, drawSome, type RandomStream } from '../../../core/sim/random/random.ts';
+import { LOST_PATIENCE } from '../../../core/workloads/command-client.ts';
+import { type Walk, WalkedRun } from './walked-run.ts';
 
 /** The maximum number of steps in one walk. */
 const LENGTH = 250;

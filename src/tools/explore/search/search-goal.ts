@@ -1,4 +1,4 @@
-export { twoLeaders } from '../../../core/scenario/sections/examples/goal.js';
+export { twoLeaders } from '../../../core/scenario/sections/examples/goal.ts';
 
 /** The names of the goals that are not marks: the state in `explore.reach`, and any outcome of the protocol. */
 export const THE_STATE = 'the state';

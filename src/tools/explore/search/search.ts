@@ -1,12 +1,12 @@
-import type { ServerView } from '../../../core/protocol/examples.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { StateGoal } from '../goals/state-goal.js';
-import type { NodeState, Transition } from '../state/local-state.js';
-import { type Action, CRASH, DELIVER, FINISH_SYNC, PAUSE, RESTART } from './action.js';
-import type { Budgets } from './budgets.js';
-import { AN_OUTCOME, THE_STATE } from './search-goal.js';
-import type { PathStep, PathTo, PropertyMonitor, TransitionSystem, Violation } from './system.js';
-import { Integers, KeySet } from './tables.js';
+import type { ServerView } from '../../../core/protocol/examples.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { StateGoal } from '../goals/state-goal.ts';
+import type { NodeState, Transition } from '../state/local-state.ts';
+import { type Action, CRASH, DELIVER, FINISH_SYNC, PAUSE, RESTART } from './action.ts';
+import type { Budgets } from './budgets.ts';
+import { AN_OUTCOME, THE_STATE } from './search-goal.ts';
+import type { PathStep, PathTo, PropertyMonitor, TransitionSystem, Violation } from './system.ts';
+import { Integers, KeySet } from './tables.ts';
 
 export interface Finding {
   readonly property: string;

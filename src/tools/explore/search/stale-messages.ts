@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../../../core/sim/events/event.js';
-import { isEqual } from '../../../core/sim/plain-data.js';
-import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.js';
+import type { SimulationEvent } from '../../../core/sim/events/event.ts';
+import { isEqual } from '../../../core/sim/plain-data.ts';
+import { drawIndex, drawOne, type RandomStream } from '../../../core/sim/random/random.ts';
 
 /**
  * The messages that were ever sent to one server. Any of these messages may still be delivered late or for a second

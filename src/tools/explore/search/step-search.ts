@@ -1,9 +1,9 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Transition } from '../state/local-state.js';
-import { DELIVER } from './action.js';
-import { KEPT, Layer, mixHigh, mixLow, NONE, partOf, REPLY, Search, type SearchOptions, TAKEN } from './search.js';
-import type { PathStep, PropertyMonitor, TransitionSystem } from './system.js';
-import type { Integers } from './tables.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Transition } from '../state/local-state.ts';
+import { DELIVER } from './action.ts';
+import { KEPT, Layer, mixHigh, mixLow, NONE, partOf, REPLY, Search, type SearchOptions, TAKEN } from './search.ts';
+import type { PathStep, PropertyMonitor, TransitionSystem } from './system.ts';
+import type { Integers } from './tables.ts';
 
 const NOTHING = new Int32Array(0);
 

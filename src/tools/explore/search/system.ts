@@ -1,7 +1,7 @@
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { NodeState, Transition } from '../state/local-state.js';
-import type { Action, ActionKind } from './action.js';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { NodeState, Transition } from '../state/local-state.ts';
+import type { Action, ActionKind } from './action.ts';
 
 /** Describes a property violation, or reports that the search reached its goal. */
 export interface Violation {

@@ -1,13 +1,13 @@
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { drawIndex, randomStream } from '../../../core/sim/random/random.js';
-import type { Observers } from '../properties/property-listeners.js';
-import { Replay } from '../replay/replay.js';
-import type { HandlerRunner } from '../state/handler-runner.js';
-import { type Action, CRASH, DELIVER, FINISH_SYNC, FIRE_TIMER, PAUSE, RESTART } from './action.js';
-import { type Budgets, UNLIMITED } from './budgets.js';
-import type { Finding, Search } from './search.js';
-import type { PathStep } from './system.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { drawIndex, randomStream } from '../../../core/sim/random/random.ts';
+import type { Observers } from '../properties/property-listeners.ts';
+import { Replay } from '../replay/replay.ts';
+import type { HandlerRunner } from '../state/handler-runner.ts';
+import { type Action, CRASH, DELIVER, FINISH_SYNC, FIRE_TIMER, PAUSE, RESTART } from './action.ts';
+import { type Budgets, UNLIMITED } from './budgets.ts';
+import type { Finding, Search } from './search.ts';
+import type { PathStep } from './system.ts';
 
 const WALK_STEPS = 24;
 

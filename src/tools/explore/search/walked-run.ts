@@ -1,14 +1,14 @@
-import { asStored } from '../../../core/models/json.js';
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import { STEP_US } from '../../../core/runner/steps/scheduled-step.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { DELIVERY, type SimulationEvent, SYNC } from '../../../core/sim/events/event.js';
-import type { Message, NodeId } from '../../../core/sim/message.js';
-import type { Machine } from '../../../core/sim/process/machine.js';
-import type { RandomStream } from '../../../core/sim/random/random.js';
-import { hasCommands } from '../../../core/workloads/workload.js';
-import { SchedulePlayer } from '../replay/play.js';
-import type { ScheduledStep } from '../replay/schedule.js';
+import { asStored } from '../../../core/models/json.ts';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import { STEP_US } from '../../../core/runner/steps/scheduled-step.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { DELIVERY, type SimulationEvent, SYNC } from '../../../core/sim/events/event.ts';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
+import type { Machine } from '../../../core/sim/process/machine.ts';
+import type { RandomStream } from '../../../core/sim/random/random.ts';
+import { hasCommands } from '../../../core/workloads/workload.ts';
+import { SchedulePlayer } from '../replay/play.ts';
+import type { ScheduledStep } from '../replay/schedule.ts';
 
 /** The number of random values that are generated in advance for each node's first start. */
 const START_DRAWS = 6;

@@ -1,4 +1,4 @@
-import { Unexplorable } from '../unexplorable.js';
+import { Unexplorable } from '../unexplorable.ts';
 
 /**
  * The two values that are tried first for every uniform random draw. These values lie near the two ends of the draw's

@@ -1,13 +1,13 @@
-import { Injector } from '../../../core/faults/injector.js';
-import { LONG_TIME } from '../../../core/models/object-states.js';
-import { enterGiven, writeGiven } from '../../../core/runner/steps/given.js';
-import { takeAllSteps } from '../../../core/runner/steps/script.js';
-import { type SteeredRun, Steering, unguardedRun } from '../../../core/runner/steps/steering.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { SimulationEvent } from '../../../core/sim/events/event.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { SteppedClock } from './stepped-clock.js';
+import { Injector } from '../../../core/faults/injector.ts';
+import { LONG_TIME } from '../../../core/models/object-states.ts';
+import { enterGiven, writeGiven } from '../../../core/runner/steps/given.ts';
+import { takeAllSteps } from '../../../core/runner/steps/script.ts';
+import { type SteeredRun, Steering, unguardedRun } from '../../../core/runner/steps/steering.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { SimulationEvent } from '../../../core/sim/events/event.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { SteppedClock } from './stepped-clock.ts';
 
 /** Brings the nodes of a search to the state after a scenario's `given` and `steps`, as `SchedulePlayer` does. */
 export class ExampleStart extends Steering {

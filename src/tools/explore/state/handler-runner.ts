@@ -1,22 +1,22 @@
-import { rethrowIfInternal } from '../../../core/base/assert.js';
-import { keepingContents } from '../../../core/models/json.js';
-import { EPOCH, isLocalTime, LONG_TIME, ObjectStates } from '../../../core/models/object-states.js';
-import { simulationOf } from '../../../core/runner/build-simulation.js';
-import { stackWithinRun } from '../../../core/runner/stack.js';
-import type { Schedule } from '../../../core/runner/steps/schedule.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Core } from '../../../core/sim/core.js';
-import { DiskFeeds } from '../../../core/sim/disk/disk-feeds.js';
-import type { DiskWatcher } from '../../../core/sim/disk/journal.js';
-import { DELIVERY, nodeEvent, SimulationEvent, SYNC, TIMEOUT, WORK } from '../../../core/sim/events/event.js';
-import type { EventQueue } from '../../../core/sim/events/event-queue.js';
-import { FeedTable } from '../../../core/sim/listening/feed-table.js';
-import type { SecondResponse } from '../../../core/sim/listening/listener.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../core/sim/message.js';
-import type { Machine } from '../../../core/sim/process/machine.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { Status } from '../../../core/sim/world.js';
+import { rethrowIfInternal } from '../../../core/base/assert.ts';
+import { keepingContents } from '../../../core/models/json.ts';
+import { EPOCH, isLocalTime, LONG_TIME, ObjectStates } from '../../../core/models/object-states.ts';
+import { simulationOf } from '../../../core/runner/build-simulation.ts';
+import { stackWithinRun } from '../../../core/runner/stack.ts';
+import type { Schedule } from '../../../core/runner/steps/schedule.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Core } from '../../../core/sim/core.ts';
+import { DiskFeeds } from '../../../core/sim/disk/disk-feeds.ts';
+import type { DiskWatcher } from '../../../core/sim/disk/journal.ts';
+import { DELIVERY, nodeEvent, SimulationEvent, SYNC, TIMEOUT, WORK } from '../../../core/sim/events/event.ts';
+import type { EventQueue } from '../../../core/sim/events/event-queue.ts';
+import { FeedTable } from '../../../core/sim/listening/feed-table.ts';
+import type { SecondResponse } from '../../../core/sim/listening/listener.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../core/sim/message.ts';
+import type { Machine } from '../../../core/sim/process/machine.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { Status } from '../../../core/sim/world.ts';
 import {
   type Action,
   type ActionKind,
@@ -26,15 +26,15 @@ import {
   FIRE_TIMER,
   PAUSE,
   RESTART,
-} from '../search/action.js';
-import type { TransitionSystem } from '../search/system.js';
-import { PairTable } from '../search/tables.js';
-import { RUN_OR_HUNT, Unexplorable } from '../unexplorable.js';
-import { ExampleStart } from './example-start.js';
-import type { LocalState, Transition } from './local-state.js';
-import { NodeStates } from './node-states.js';
-import { Outcomes } from './outcomes.js';
-import { Recorder } from './recorder.js';
+} from '../search/action.ts';
+import type { TransitionSystem } from '../search/system.ts';
+import { PairTable } from '../search/tables.ts';
+import { RUN_OR_HUNT, Unexplorable } from '../unexplorable.ts';
+import { ExampleStart } from './example-start.ts';
+import type { LocalState, Transition } from './local-state.ts';
+import { NodeStates } from './node-states.ts';
+import { Outcomes } from './outcomes.ts';
+import { Recorder } from './recorder.ts';
 
 /** A node that sends itself more than this many messages in one step is assumed to be in an infinite loop. */
 const MAX_SELF_MESSAGES = 1000;

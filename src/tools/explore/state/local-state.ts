@@ -1,11 +1,11 @@
-import type { Saved } from '../../../core/models/object-states.js';
-import type { ServerView } from '../../../core/protocol/examples.js';
-import type { SecondResponse } from '../../../core/sim/listening/listener.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Process } from '../../../core/sim/node.js';
-import type { ProcessHost } from '../../../core/sim/process/process-host.js';
-import type { Action } from '../search/action.js';
+import type { Saved } from '../../../core/models/object-states.ts';
+import type { ServerView } from '../../../core/protocol/examples.ts';
+import type { SecondResponse } from '../../../core/sim/listening/listener.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Process } from '../../../core/sim/node.ts';
+import type { ProcessHost } from '../../../core/sim/process/process-host.ts';
+import type { Action } from '../search/action.ts';
 
 /** The part of a node's state that decides which actions are enabled. */
 export interface NodeState {

@@ -1,14 +1,14 @@
-import { EPOCH, LONG_TIME, type ObjectStates, type Saved } from '../../../core/models/object-states.js';
-import type { Core } from '../../../core/sim/core.js';
-import type { StoredHandle } from '../../../core/sim/disk/journal.js';
-import { Timer } from '../../../core/sim/events/event.js';
-import { Fifo } from '../../../core/sim/events/fifo.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import { HeldMessage, type Machine } from '../../../core/sim/process/machine.js';
-import { timerKey } from '../../../core/sim/time/timers.js';
-import type { Action } from '../search/action.js';
-import type { LocalState } from './local-state.js';
-import { SteppedClock } from './stepped-clock.js';
+import { EPOCH, LONG_TIME, type ObjectStates, type Saved } from '../../../core/models/object-states.ts';
+import type { Core } from '../../../core/sim/core.ts';
+import type { StoredHandle } from '../../../core/sim/disk/journal.ts';
+import { Timer } from '../../../core/sim/events/event.ts';
+import { Fifo } from '../../../core/sim/events/fifo.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import { HeldMessage, type Machine } from '../../../core/sim/process/machine.ts';
+import { timerKey } from '../../../core/sim/time/timers.ts';
+import type { Action } from '../search/action.ts';
+import type { LocalState } from './local-state.ts';
+import { SteppedClock } from './stepped-clock.ts';
 
 /** Saves and restores the states of nodes, and gives equal states the same id. */
 export class NodeStates {

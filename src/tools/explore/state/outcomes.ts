@@ -1,5 +1,5 @@
-import { Unexplorable } from '../unexplorable.js';
-import { Draws, HIGH, LOW } from './draws.js';
+import { Unexplorable } from '../unexplorable.ts';
+import { Draws, HIGH, LOW } from './draws.ts';
 
 const MAX_OUTCOMES = 64;
 const MAX_RUNS = 4096;

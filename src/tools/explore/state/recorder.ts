@@ -3,9 +3,9 @@ import {
   type Feeds,
   listenerMethod,
   type SecondResponse,
-} from '../../../core/sim/listening/listener.js';
-import type { Observation } from '../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../core/sim/message.js';
+} from '../../../core/sim/listening/listener.ts';
+import type { Observation } from '../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
 
 /** Records a handler's observations and the listener callbacks that it triggers. */
 export class Recorder implements Feeds {

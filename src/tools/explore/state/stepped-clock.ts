@@ -1,5 +1,5 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import { NodeClock } from '../../../core/sim/time/clock.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { NodeClock } from '../../../core/sim/time/clock.ts';
 
 /** A clock that only the explorer advances. The clock also records how its node uses it. */
 export class SteppedClock extends NodeClock {

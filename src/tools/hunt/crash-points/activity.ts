@@ -1,12 +1,12 @@
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { FILES, type FileRecord } from '../../../core/sim/disk/file-record.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import { isRead } from '../../../core/workloads/workload.js';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.js';
-import type { ByteRange, RegularFile, Storage, Sync } from '../../../programs/index.js';
-import { READY } from '../../../programs/index.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { FILES, type FileRecord } from '../../../core/sim/disk/file-record.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import { isRead } from '../../../core/workloads/workload.ts';
+import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import type { ByteRange, RegularFile, Storage, Sync } from '../../../programs/index.ts';
+import { READY } from '../../../programs/index.ts';
 
 /** A change to a file, or a sync, that a trigger can match. */
 export interface FileOperation {

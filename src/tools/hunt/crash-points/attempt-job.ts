@@ -1,18 +1,18 @@
-import type { RunResult } from '../../../core/runner/result.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import { RESTART_DELAY_US } from '../../../core/sim/process/service-manager.js';
-import type { Job } from '../../../operations/workers/jobs/job.js';
-import { ExitWatch } from './exit-watch.js';
-import { FileNames } from './file-names.js';
-import { isDecided, observedRun, type PointRun, playedRun } from './observed-run.js';
-import { tapesOf } from './origins.js';
-import type { Attempt } from './plan.js';
-import { DOWNTIME_US } from './point-faults.js';
-import { DISCARDING, pointsOf } from './points.js';
-import { PointScenarios } from './scenarios.js';
-import type { Recording, Setup } from './survey-job.js';
-import type { Playback } from './tapes.js';
+import type { RunResult } from '../../../core/runner/result.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { RESTART_DELAY_US } from '../../../core/sim/process/service-manager.ts';
+import type { Job } from '../../../operations/workers/jobs/job.ts';
+import { ExitWatch } from './exit-watch.ts';
+import { FileNames } from './file-names.ts';
+import { isDecided, observedRun, type PointRun, playedRun } from './observed-run.ts';
+import { tapesOf } from './origins.ts';
+import type { Attempt } from './plan.ts';
+import { DOWNTIME_US } from './point-faults.ts';
+import { DISCARDING, pointsOf } from './points.ts';
+import { PointScenarios } from './scenarios.ts';
+import type { Recording, Setup } from './survey-job.ts';
+import type { Playback } from './tapes.ts';
 
 /** A recovery from a fault may take this many times as long as the measured one. */
 const SLOWER_RECOVERY = 8;

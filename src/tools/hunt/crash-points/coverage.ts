@@ -1,11 +1,11 @@
-import { crash } from '../../../core/faults/verbs/crash.js';
-import { disk } from '../../../core/faults/verbs/disk.js';
-import type { Fact } from '../../../core/runner/verdict/facts.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { plural } from '../../../report/terminal/text.js';
-import type { HuntResult } from '../generate/result.js';
-import { verbsFor } from './scenarios.js';
-import type { Survey } from './survey-job.js';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { plural } from '../../../report/terminal/text.ts';
+import type { HuntResult } from '../generate/result.ts';
+import { verbsFor } from './scenarios.ts';
+import type { Survey } from './survey-job.ts';
 
 type Coverage = NonNullable<HuntResult['crashPoints']>;
 

@@ -1,10 +1,10 @@
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { ScratchFiles } from '../../../programs/index.js';
-import type { Activity } from './activity.js';
-import type { Attempt } from './plan.js';
-import { type Remains, StateKeys } from './state-keys.js';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { ScratchFiles } from '../../../programs/index.ts';
+import type { Activity } from './activity.ts';
+import type { Attempt } from './plan.ts';
+import { type Remains, StateKeys } from './state-keys.ts';
 
 /** Previews the restart that directly follows a disk error, for a program that exits without a response. */
 export class ExitWatch {

@@ -1,7 +1,7 @@
-import type { RunResult } from '../../../core/runner/result.js';
-import type { Fact } from '../../../core/runner/verdict/facts.js';
-import { findingName } from '../../../core/verdicts/verdicts.js';
-import type { Attempt } from './plan.js';
+import type { RunResult } from '../../../core/runner/result.ts';
+import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import { findingName } from '../../../core/verdicts/verdicts.ts';
+import type { Attempt } from './plan.ts';
 
 const PLACES_NAMED = 12;
 

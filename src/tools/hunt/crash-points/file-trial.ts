@@ -1,13 +1,13 @@
-import type { FilePart } from '../../../core/sim/disk/file-record.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Wait } from '../../../core/sim/process/programs.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import { callOn, storageOf } from '../../../operations/workers/jobs/programs/windows.js';
-import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
-import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';
-import { partOf } from '../../../report/processes/find-windows.js';
-import type { FileNames } from './file-names.js';
+import type { FilePart } from '../../../core/sim/disk/file-record.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Wait } from '../../../core/sim/process/programs.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import { callOn, storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import { pathInWords, UNDONE } from '../../../report/processes/file-records.ts';
+import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.ts';
+import { partOf } from '../../../report/processes/find-windows.ts';
+import type { FileNames } from './file-names.ts';
 
 /** Identifies a file operation within a run. */
 export interface Site {

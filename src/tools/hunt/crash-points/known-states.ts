@@ -1,9 +1,9 @@
-import { disk } from '../../../core/faults/verbs/disk.js';
-import type { Origin } from './origins.js';
-import type { Attempt } from './plan.js';
-import type { CrashPoint } from './points.js';
-import type { Remains } from './state-keys.js';
-import type { StatesInput } from './states-job.js';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import type { Origin } from './origins.ts';
+import type { Attempt } from './plan.ts';
+import type { CrashPoint } from './points.ts';
+import type { Remains } from './state-keys.ts';
+import type { StatesInput } from './states-job.ts';
 
 /** One run answers this many questions. A search that ends early then has not paid for all its states. */
 const BATCH = 1000;

@@ -1,18 +1,18 @@
-import { NOT_SIMULATED } from '../../../core/plugin/check-names.js';
-import { endsAtKnownFinding } from '../../../core/runner/checks/findings.js';
-import type { RunResult, TraceRow } from '../../../core/runner/result.js';
-import { runSeedInterruptibly } from '../../../core/runner/run.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { World } from '../../../core/sim/world.js';
-import { severityOf } from '../../../core/verdicts/table.js';
-import { Activity } from './activity.js';
-import type { ExitWatch } from './exit-watch.js';
-import type { FileTrial } from './file-trial.js';
-import type { PointScenarios } from './scenarios.js';
-import type { Playback } from './tapes.js';
+import { NOT_SIMULATED } from '../../../core/plugin/check-names.ts';
+import { endsAtKnownFinding } from '../../../core/runner/checks/findings.ts';
+import type { RunResult, TraceRow } from '../../../core/runner/result.ts';
+import { runSeedInterruptibly } from '../../../core/runner/run.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { severityOf } from '../../../core/verdicts/table.ts';
+import { Activity } from './activity.ts';
+import type { ExitWatch } from './exit-watch.ts';
+import type { FileTrial } from './file-trial.ts';
+import type { PointScenarios } from './scenarios.ts';
+import type { Playback } from './tapes.ts';
 
 /** A derived scenario and its result. */
 export interface PointRun {

@@ -1,16 +1,16 @@
 // Repeats the runs that showed the points, and keeps their tapes in the worker. No result depends on what is kept.
 
-import { SteppedRun } from '../../../core/runner/stepped-run.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { World } from '../../../core/sim/world.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { PointScenarios } from './scenarios.js';
-import { MOST_TAPE_BYTES, RunTapes } from './tapes.js';
+import { SteppedRun } from '../../../core/runner/stepped-run.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { PointScenarios } from './scenarios.ts';
+import { MOST_TAPE_BYTES, RunTapes } from './tapes.ts';
 
 const MOST_KEPT_BYTES = 2 * MOST_TAPE_BYTES;
 

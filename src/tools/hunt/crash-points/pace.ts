@@ -1,11 +1,11 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Activity } from './activity.js';
-import { isDecided, observedRun, partialChecksOf } from './observed-run.js';
-import { DOWNTIME_US } from './point-faults.js';
-import type { CrashPoint } from './points.js';
-import type { PointScenarios } from './scenarios.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Activity } from './activity.ts';
+import { isDecided, observedRun, partialChecksOf } from './observed-run.ts';
+import { DOWNTIME_US } from './point-faults.ts';
+import type { CrashPoint } from './points.ts';
+import type { PointScenarios } from './scenarios.ts';
 
 /** The number of updates that should succeed between a fault and the last restart. */
 const FURTHER_UPDATES = 3;

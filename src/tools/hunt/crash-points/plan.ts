@@ -1,11 +1,11 @@
-import type { Document } from '../../../core/scenario/index.js';
-import type { Shard } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { CrashPointKind } from '../generate/result.js';
-import { FileNames } from './file-names.js';
-import type { Origin } from './origins.js';
-import { entryFor, type LastRestart, lastRestartOf, POINT_FAULTS, type PointEffect } from './point-faults.js';
-import { type CrashPoint, DISCARDING } from './points.js';
-import type { Recording } from './survey-job.js';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Shard } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { CrashPointKind } from '../generate/result.ts';
+import { FileNames } from './file-names.ts';
+import type { Origin } from './origins.ts';
+import { entryFor, type LastRestart, lastRestartOf, POINT_FAULTS, type PointEffect } from './point-faults.ts';
+import { type CrashPoint, DISCARDING } from './points.ts';
+import type { Recording } from './survey-job.ts';
 
 interface Source {
   readonly origin: Origin;

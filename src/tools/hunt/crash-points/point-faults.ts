@@ -1,13 +1,13 @@
 // The faults that are tried at a crash point.
 
-import { asDuration } from '../../../core/base/text/written-durations.js';
-import { crash } from '../../../core/faults/verbs/crash.js';
-import { disk } from '../../../core/faults/verbs/disk.js';
-import { kill } from '../../../core/faults/verbs/terminate.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { CrashState } from '../../../core/sim/disk/disk-health.js';
-import type { CrashPoint } from './points.js';
-import type { Remains } from './state-keys.js';
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import { kill } from '../../../core/faults/verbs/terminate.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { CrashState } from '../../../core/sim/disk/disk-health.ts';
+import type { CrashPoint } from './points.ts';
+import type { Remains } from './state-keys.ts';
 
 export const DOWNTIME_US = 20_000;
 

@@ -1,9 +1,9 @@
-import { eventOf, isChangeOf } from '../../../core/faults/trigger-watch.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import { tearingPointOf } from '../../../programs/index.js';
-import type { Activity, FileOperation } from './activity.js';
-import type { FileNames } from './file-names.js';
+import { eventOf, isChangeOf } from '../../../core/faults/trigger-watch.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { tearingPointOf } from '../../../programs/index.ts';
+import type { Activity, FileOperation } from './activity.ts';
+import type { FileNames } from './file-names.ts';
 
 type Call = FileOperation['record']['op'];
 

@@ -1,16 +1,16 @@
-import { isKnown, isSameFinding } from '../../../core/runner/checks/findings.js';
-import type { RunResult, RunViolation } from '../../../core/runner/result.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { findingName } from '../../../core/verdicts/verdicts.js';
-import type { Job } from '../../../operations/workers/jobs/job.js';
-import { FileNames, type RandomName } from './file-names.js';
-import { FileTrial } from './file-trial.js';
-import { observedRun, type PointRun } from './observed-run.js';
-import type { Attempt } from './plan.js';
-import { Reduction, violationOf } from './reduction.js';
-import { PointScenarios } from './scenarios.js';
-import { windowOf } from './window-names.js';
+import { isKnown, isSameFinding } from '../../../core/runner/checks/findings.ts';
+import type { RunResult, RunViolation } from '../../../core/runner/result.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { findingName } from '../../../core/verdicts/verdicts.ts';
+import type { Job } from '../../../operations/workers/jobs/job.ts';
+import { FileNames, type RandomName } from './file-names.ts';
+import { FileTrial } from './file-trial.ts';
+import { observedRun, type PointRun } from './observed-run.ts';
+import type { Attempt } from './plan.ts';
+import { Reduction, violationOf } from './reduction.ts';
+import { PointScenarios } from './scenarios.ts';
+import { windowOf } from './window-names.ts';
 
 export interface ReduceInput extends PointRun {
   /** Null if no fault was added. */

@@ -1,18 +1,18 @@
-import { asDuration } from '../../../core/base/text/written-durations.js';
-import { crash } from '../../../core/faults/verbs/crash.js';
-import { disk } from '../../../core/faults/verbs/disk.js';
-import { kill } from '../../../core/faults/verbs/terminate.js';
-import { isSameFinding } from '../../../core/runner/checks/findings.js';
-import type { RunResult, RunViolation } from '../../../core/runner/result.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { faultsOf } from '../../../operations/workers/jobs/shrink/passes.js';
-import { exitsAtError } from '../../../report/processes/find-windows.js';
-import { FileNames, type RandomName } from './file-names.js';
-import type { TracedPointRun } from './observed-run.js';
-import type { Attempt } from './plan.js';
-import { DOWNTIME_US } from './point-faults.js';
-import { type CrashPoint, DISCARDING, pointsOf } from './points.js';
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import { kill } from '../../../core/faults/verbs/terminate.ts';
+import { isSameFinding } from '../../../core/runner/checks/findings.ts';
+import type { RunResult, RunViolation } from '../../../core/runner/result.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { faultsOf } from '../../../operations/workers/jobs/shrink/passes.ts';
+import { exitsAtError } from '../../../report/processes/find-windows.ts';
+import { FileNames, type RandomName } from './file-names.ts';
+import type { TracedPointRun } from './observed-run.ts';
+import type { Attempt } from './plan.ts';
+import { DOWNTIME_US } from './point-faults.ts';
+import { type CrashPoint, DISCARDING, pointsOf } from './points.ts';
 
 /** A kill moves back by at most this many operations, because each of them costs a run. */
 const MOST_STEPS = 16;

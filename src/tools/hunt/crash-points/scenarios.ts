@@ -1,18 +1,18 @@
-import { asDuration } from '../../../core/base/text/written-durations.js';
-import { findLiveness } from '../../../core/checkers/liveness/registry.js';
-import { crash } from '../../../core/faults/verbs/crash.js';
-import { disk } from '../../../core/faults/verbs/disk.js';
-import { kill } from '../../../core/faults/verbs/terminate.js';
-import { isOptional } from '../../../core/runner/checks/examined.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { survives } from '../../../core/scenario/model-boundary.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { hasDeadline } from '../../../core/scenario/sections/eventually.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { BaseScenario } from '../generate/base-scenario.js';
-import { withFinalReads } from '../generate/final-reads.js';
-import { DOWNTIME_US } from './point-faults.js';
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import { findLiveness } from '../../../core/checkers/liveness/registry.ts';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import { kill } from '../../../core/faults/verbs/terminate.ts';
+import { isOptional } from '../../../core/runner/checks/examined.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { survives } from '../../../core/scenario/model-boundary.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { BaseScenario } from '../generate/base-scenario.ts';
+import { withFinalReads } from '../generate/final-reads.ts';
+import { DOWNTIME_US } from './point-faults.ts';
 
 /** The types of fault that the programs claim to tolerate. */
 export function verbsFor(scenario: Scenario): readonly string[] {

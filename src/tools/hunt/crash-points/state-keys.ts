@@ -1,10 +1,10 @@
-import type { CrashState } from '../../../core/sim/disk/disk-health.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../core/sim/message.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.js';
-import { Fingerprints, type ScratchFiles } from '../../../programs/index.js';
-import type { Origin } from './origins.js';
+import type { CrashState } from '../../../core/sim/disk/disk-health.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../core/sim/message.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import { Fingerprints, type ScratchFiles } from '../../../programs/index.ts';
+import type { Origin } from './origins.ts';
 
 /** What remains of a node's files after a power failure or a kill. */
 export type Remains = CrashState | 'killed';

@@ -1,15 +1,15 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Listener } from '../../../core/sim/listening/listener.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
-import type { Job } from '../../../operations/workers/jobs/job.js';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.js';
-import type { ScratchFiles } from '../../../programs/index.js';
-import { Activity } from './activity.js';
-import { type Origin, recordOrigin } from './origins.js';
-import type { CrashPoint } from './points.js';
-import { type Remains, StateKeys } from './state-keys.js';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Listener } from '../../../core/sim/listening/listener.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
+import type { Job } from '../../../operations/workers/jobs/job.ts';
+import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import type { ScratchFiles } from '../../../programs/index.ts';
+import { Activity } from './activity.ts';
+import { type Origin, recordOrigin } from './origins.ts';
+import type { CrashPoint } from './points.ts';
+import { type Remains, StateKeys } from './state-keys.ts';
 
 export interface StateQuestion {
   readonly point: Pick<CrashPoint, 'node' | 'index'>;

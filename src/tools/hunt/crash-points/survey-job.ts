@@ -1,19 +1,19 @@
-import { nothingLost } from '../../../core/checkers/nothing-lost.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Job } from '../../../operations/workers/jobs/job.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import type { ScratchFiles } from '../../../programs/index.js';
-import { withCommas } from '../../../report/terminal/text.js';
-import type { Activity } from './activity.js';
-import { FileNames, type RandomName, randomNamesIn } from './file-names.js';
-import { observedRun, type PointRun } from './observed-run.js';
-import { measurePace, type Pace } from './pace.js';
-import { type CrashPoint, pointsOf } from './points.js';
-import { PointScenarios } from './scenarios.js';
+import { nothingLost } from '../../../core/checkers/nothing-lost.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Job } from '../../../operations/workers/jobs/job.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { ScratchFiles } from '../../../programs/index.ts';
+import { withCommas } from '../../../report/terminal/text.ts';
+import type { Activity } from './activity.ts';
+import { FileNames, type RandomName, randomNamesIn } from './file-names.ts';
+import { observedRun, type PointRun } from './observed-run.ts';
+import { measurePace, type Pace } from './pace.ts';
+import { type CrashPoint, pointsOf } from './points.ts';
+import { PointScenarios } from './scenarios.ts';
 
 const MOST_POINTS = 20_000;
 /** Finding the stores at a system call means reading all mapped data. */

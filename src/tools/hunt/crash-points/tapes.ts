@@ -1,7 +1,7 @@
 // Records the native programs of a run once, so that the attempts at its points need not execute them up to the fault.
-import type { Microseconds, NodeId } from '../../../core/sim/message.js';
-import type { Tape } from '../../../core/sim/process/tape.js';
-import type { Simulation } from '../../../core/sim/simulation.js';
+import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
+import type { Tape } from '../../../core/sim/process/tape.ts';
+import type { Simulation } from '../../../core/sim/simulation.ts';
 
 /** The memory for the tapes of one run. */
 export const MOST_TAPE_BYTES = 64 * 2 ** 20;

@@ -1,20 +1,20 @@
 // Several mistakes can have one symptom, such as a lost write. The name of a failure's window tells them apart.
 
-import { placeOf } from '../../../core/base/text/causes.js';
-import { crash } from '../../../core/faults/verbs/crash.js';
-import { disk } from '../../../core/faults/verbs/disk.js';
-import type { FaultEpisode, TraceRow } from '../../../core/runner/result.js';
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Wait } from '../../../core/sim/process/programs.js';
-import { neededToPass } from '../../../operations/workers/jobs/programs/windows.js';
-import { faultsOf } from '../../../operations/workers/jobs/shrink/passes.js';
-import { type FileOperation, fileOperationIn } from '../../../report/processes/file-windows.js';
-import { suspectsIn } from '../../../report/processes/find-windows.js';
-import type { FileNames } from './file-names.js';
-import { FileTrial, labelOf, type Site } from './file-trial.js';
-import type { TracedPointRun } from './observed-run.js';
-import { mainFaultOf } from './reduction.js';
+import { placeOf } from '../../../core/base/text/causes.ts';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import { disk } from '../../../core/faults/verbs/disk.ts';
+import type { FaultEpisode, TraceRow } from '../../../core/runner/result.ts';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Wait } from '../../../core/sim/process/programs.ts';
+import { neededToPass } from '../../../operations/workers/jobs/programs/windows.ts';
+import { faultsOf } from '../../../operations/workers/jobs/shrink/passes.ts';
+import { type FileOperation, fileOperationIn } from '../../../report/processes/file-windows.ts';
+import { suspectsIn } from '../../../report/processes/find-windows.ts';
+import type { FileNames } from './file-names.ts';
+import { FileTrial, labelOf, type Site } from './file-trial.ts';
+import type { TracedPointRun } from './observed-run.ts';
+import { mainFaultOf } from './reduction.ts';
 
 /** The functions of the standard libraries that a static executable contains. */
 const LIBRARY_FRAME = /^(__|_IO_|<?(std|core)::).*\([^:]*\)$/;

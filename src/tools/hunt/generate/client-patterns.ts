@@ -1,11 +1,11 @@
 // Clients whose histories reveal errors and can be checked quickly. Durations are multiples of the protocol's timeout.
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { findWorkload } from '../../../core/scenario/registry.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { WorkloadDefinition } from '../../../core/workloads/workload.js';
-import type { BaseScenario } from './base-scenario.js';
-import type { Timing } from './timing.js';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { findWorkload } from '../../../core/scenario/registry.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { WorkloadDefinition } from '../../../core/workloads/workload.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import type { Timing } from './timing.ts';
 
 export interface ClientContext {
   readonly draws: Draws;

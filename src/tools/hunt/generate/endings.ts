@@ -1,19 +1,19 @@
 // Decides how a generated scenario ends: what its clients do in the settle phase, and how long that phase may become.
 
-import { converged } from '../../../core/checkers/liveness/converged.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { findLiveness } from '../../../core/checkers/liveness/registry.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.js';
-import { hasDeadline } from '../../../core/scenario/sections/eventually.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
-import { needsQuietClients } from './checks/selection.js';
-import { needsFinalReads, withFinalReads } from './final-reads.js';
-import type { Profile } from './profile.js';
-import { inUs } from './random-options.js';
-import type { Strategy } from './strategies/index.js';
+import { converged } from '../../../core/checkers/liveness/converged.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { findLiveness } from '../../../core/checkers/liveness/registry.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.ts';
+import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import { needsQuietClients } from './checks/selection.ts';
+import { needsFinalReads, withFinalReads } from './final-reads.ts';
+import type { Profile } from './profile.ts';
+import { inUs } from './random-options.ts';
+import type { Strategy } from './strategies/index.ts';
 
 /** The length of the settle phase, in timeouts, for a seed that has not passed with a short one. */
 const LONG_SETTLE = 20;

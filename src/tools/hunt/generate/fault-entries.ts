@@ -1,8 +1,8 @@
-import { faultNamed, verbOfSection } from '../../../core/faults/traits.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
+import { faultNamed, verbOfSection } from '../../../core/faults/traits.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
 
 /** Whether an entry belongs in `faults`, as opposed to `nemesis`. */
 export function isScripted(entry: Document): boolean {

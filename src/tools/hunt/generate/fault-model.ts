@@ -1,11 +1,11 @@
 // Decides whether a generated scenario stays within the protocol's definition, and is worth running.
 
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
-import { toleratesUnknownOutcomes } from './client-patterns.js';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import { toleratesUnknownOutcomes } from './client-patterns.ts';
 
 /** The probability of accepting a set of options that gives up some of the protocol's guarantees but adds others. */
 const OTHER_PROMISES = 0.3;

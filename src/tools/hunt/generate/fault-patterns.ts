@@ -1,6 +1,6 @@
 // Patterns of faults that hit nodes. Durations are multiples of the protocol's timeout.
-import { FILE_EVENTS } from '../../../core/faults/trigger-watch.js';
-import type { Document } from '../../../core/scenario/index.js';
+import { FILE_EVENTS } from '../../../core/faults/trigger-watch.ts';
+import type { Document } from '../../../core/scenario/index.ts';
 import {
   declaredMessages,
   messageTypes,
@@ -11,8 +11,8 @@ import {
   quickRestart,
   randomName,
   someVotes,
-} from './pattern.js';
-import { inUs } from './random-options.js';
+} from './pattern.ts';
+import { inUs } from './random-options.ts';
 
 /** Replaces the leader again and again, so that nodes keep uncommitted state of several terms. */
 export const leaderChurn: Pattern = (context) => {

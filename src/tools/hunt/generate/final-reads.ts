@@ -1,13 +1,13 @@
 // Decides when generated clients end a run with reads from every server, and what those reads must show.
-import { conservation } from '../../../core/checkers/conservation.js';
-import { linearizable } from '../../../core/checkers/linearizable.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { readsConverge } from '../../../core/checkers/liveness/reads-converge.js';
-import { readYourWrites } from '../../../core/checkers/session-guarantees.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { finalReadOf } from '../../../core/workloads/workload.js';
-import type { BaseScenario } from './base-scenario.js';
+import { conservation } from '../../../core/checkers/conservation.ts';
+import { linearizable } from '../../../core/checkers/linearizable.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { readsConverge } from '../../../core/checkers/liveness/reads-converge.ts';
+import { readYourWrites } from '../../../core/checkers/session-guarantees.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { finalReadOf } from '../../../core/workloads/workload.ts';
+import type { BaseScenario } from './base-scenario.ts';
 
 function checks({ expect }: Scenario, { name }: { readonly name: string }): boolean {
   return expect.always.some(({ property }) => property === name);

@@ -1,10 +1,10 @@
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import { decidesOnce, randomClocks, randomPercentage, survives } from './one-off-scenario.js';
-import type { Profile } from './profile.js';
-import type { Timing } from './timing.js';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import { decidesOnce, randomClocks, randomPercentage, survives } from './one-off-scenario.ts';
+import type { Profile } from './profile.ts';
+import type { Timing } from './timing.ts';
 
 /** The syncs of one restart take at most this many timeouts, so that the server recovers before the run ends. */
 const RESTART_TIMEOUTS = 10;

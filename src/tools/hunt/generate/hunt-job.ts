@@ -1,13 +1,13 @@
-import type { Interruptible } from '../../../core/runner/turns.js';
-import type { Job } from '../../../operations/workers/jobs/job.js';
-import { withReruns } from '../../../operations/workers/jobs/seeds/reruns.js';
-import { runOne, type SeedOptions, type SeedOutcome } from '../../../operations/workers/jobs/seeds/run-one.js';
-import type { SeedsInput } from '../../../operations/workers/jobs/seeds/seeds-job.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { BaseScenario } from './base-scenario.js';
-import { withExercisedChecks } from './checks/exercised.js';
-import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.js';
-import { isVacuous } from './tally.js';
+import type { Interruptible } from '../../../core/runner/turns.ts';
+import type { Job } from '../../../operations/workers/jobs/job.ts';
+import { withReruns } from '../../../operations/workers/jobs/seeds/reruns.ts';
+import { runOne, type SeedOptions, type SeedOutcome } from '../../../operations/workers/jobs/seeds/run-one.ts';
+import type { SeedsInput } from '../../../operations/workers/jobs/seeds/seeds-job.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { BaseScenario } from './base-scenario.ts';
+import { withExercisedChecks } from './checks/exercised.ts';
+import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.ts';
+import { isVacuous } from './tally.ts';
 
 const latest = new WeakMap<Subject, { readonly key: string; readonly generator: ScenarioGenerator }>();
 

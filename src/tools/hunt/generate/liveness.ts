@@ -1,12 +1,12 @@
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { usualWithinUs } from '../../../core/checkers/liveness/property.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { deadlineAllowanceUs } from '../../../core/scenario/recovery-allowance.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { BaseScenario } from './base-scenario.js';
-import { CONFIRMATION, timedProperties } from './checks/selection.js';
-import type { Profile } from './profile.js';
-import { inUs } from './random-options.js';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { usualWithinUs } from '../../../core/checkers/liveness/property.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { deadlineAllowanceUs } from '../../../core/scenario/recovery-allowance.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import { CONFIRMATION, timedProperties } from './checks/selection.ts';
+import type { Profile } from './profile.ts';
+import { inUs } from './random-options.ts';
 
 /** The time that a cluster gets to recover, in timeouts. */
 export const RECOVERY = 8;

@@ -1,5 +1,5 @@
 // Patterns of faults that hit links and messages. Durations are multiples of the protocol's timeout.
-import type { Document } from '../../../core/scenario/index.js';
+import type { Document } from '../../../core/scenario/index.ts';
 import {
   declaredMessages,
   messageTypes,
@@ -9,7 +9,7 @@ import {
   quickRestart,
   randomName,
   someVotes,
-} from './pattern.js';
+} from './pattern.ts';
 
 /** Delays votes, so that elections overlap and a candidate receives votes that are out of date. */
 export const lateVotes: Pattern = (context) => {

@@ -1,9 +1,9 @@
-import type { DrawnPlace, FaultDefinition } from '../../../core/faults/definition.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import { inUs } from './random-options.js';
+import type { DrawnPlace, FaultDefinition } from '../../../core/faults/definition.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import { inUs } from './random-options.ts';
 
 /** The context in which faults are generated. */
 export interface FaultContext {

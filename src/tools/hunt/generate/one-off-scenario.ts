@@ -1,13 +1,13 @@
 // Scenarios with a few faults that each fire once.
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { verbOfSection } from '../../../core/faults/traits.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import { findWorkload } from '../../../core/scenario/registry.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
-import { oneOffFaults } from './one-off-faults.js';
-import { effective, inUs, randomOptions } from './random-options.js';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { verbOfSection } from '../../../core/faults/traits.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { findWorkload } from '../../../core/scenario/registry.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import { oneOffFaults } from './one-off-faults.ts';
+import { effective, inUs, randomOptions } from './random-options.ts';
 
 /** The fraction of scenarios with a reliable network and a settle phase that is long enough to check liveness. */
 const WITH_LIVENESS = 0.2;

@@ -1,7 +1,7 @@
 // Patterns of commands that an operator gives. Durations are multiples of the protocol's timeout.
-import { RETRY_INTERVAL } from '../../../core/faults/verbs/reconfigure.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Pattern, PatternContext } from './pattern.js';
+import { RETRY_INTERVAL } from '../../../core/faults/verbs/reconfigure.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Pattern, PatternContext } from './pattern.ts';
 
 export const leadershipTransfers: Pattern = ({ time, leader, replicas }) =>
   leader === null

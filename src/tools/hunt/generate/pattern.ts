@@ -1,10 +1,10 @@
 // The interface of a fault pattern, and the parts that several patterns share.
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import { isTolerated } from './fault-entries.js';
-import type { Occurrences, Profile } from './profile.js';
-import type { Timing } from './timing.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import { isTolerated } from './fault-entries.ts';
+import type { Occurrences, Profile } from './profile.ts';
+import type { Timing } from './timing.ts';
 
 export interface PatternContext {
   readonly draws: Draws;

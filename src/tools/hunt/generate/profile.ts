@@ -1,6 +1,6 @@
-import type { PersistentFault, ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { ProgramProfile } from './programs/observations.js';
+import type { PersistentFault, ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { ProgramProfile } from './programs/observations.ts';
 
 /** The observed behaviour of a protocol, from which the timing and the triggers of generated faults are derived. */
 export interface Profile {

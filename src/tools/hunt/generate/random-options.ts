@@ -1,10 +1,10 @@
-import { asDuration } from '../../../core/base/text/written-durations.js';
-import type { Field } from '../../../core/options/fields.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import type { Field } from '../../../core/options/fields.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
 
 /** The probability that an individual option is changed, independently of the other options. */
 const OWN = 0.4;

@@ -1,11 +1,11 @@
 // Scenarios with recurring faults. Durations are multiples of the timeout that the probe observed.
 
-import type { Field } from '../../../core/options/fields.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { PersistentFault, ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import type { BaseScenario } from './base-scenario.js';
+import type { Field } from '../../../core/options/fields.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { PersistentFault, ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import type { BaseScenario } from './base-scenario.ts';
 import {
   countsTowardsLimit,
   isOperatorCommand,
@@ -13,21 +13,21 @@ import {
   isTolerated,
   makesFaulty,
   mayExceedLimit,
-} from './fault-entries.js';
-import { clientClockJumps } from './fault-patterns.js';
-import { FAR_DELAY, farReplicaLinks, randomHardware, reliableHardware, slowDisks } from './hardware.js';
-import { RECOVERY } from './liveness.js';
-import { oneOffFaults } from './one-off-faults.js';
-import { decidesOnce, nodesWith } from './one-off-scenario.js';
-import type { PatternContext } from './pattern.js';
-import { DEFAULT_PROFILE, type Profile, probedNodes, repairsInTurn } from './profile.js';
-import { affordableLength, type Budget, randomBudget, withCooldowns } from './programs/budget.js';
-import { hasCostlySeeds } from './programs/cost.js';
-import { stoppableNodes } from './programs/observations.js';
-import { canTakeEffect, throughAnyServer, withFirstFault, withToleratedEnd } from './programs/triggers.js';
-import { effective, inUs, randomOptions } from './random-options.js';
-import type { Strategy } from './strategies/strategy.js';
-import { Timing } from './timing.js';
+} from './fault-entries.ts';
+import { clientClockJumps } from './fault-patterns.ts';
+import { FAR_DELAY, farReplicaLinks, randomHardware, reliableHardware, slowDisks } from './hardware.ts';
+import { RECOVERY } from './liveness.ts';
+import { oneOffFaults } from './one-off-faults.ts';
+import { decidesOnce, nodesWith } from './one-off-scenario.ts';
+import type { PatternContext } from './pattern.ts';
+import { DEFAULT_PROFILE, type Profile, probedNodes, repairsInTurn } from './profile.ts';
+import { affordableLength, type Budget, randomBudget, withCooldowns } from './programs/budget.ts';
+import { hasCostlySeeds } from './programs/cost.ts';
+import { stoppableNodes } from './programs/observations.ts';
+import { canTakeEffect, throughAnyServer, withFirstFault, withToleratedEnd } from './programs/triggers.ts';
+import { effective, inUs, randomOptions } from './random-options.ts';
+import type { Strategy } from './strategies/strategy.ts';
+import { Timing } from './timing.ts';
 
 export interface RecurringPlan {
   readonly base: BaseScenario;

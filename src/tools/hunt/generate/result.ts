@@ -1,7 +1,7 @@
-import type { ProtocolDefinition } from '../../../core/protocol/definition.js';
-import type { Diagnostic, Verdict } from '../../../core/runner/result.js';
-import type { Profile } from './profile.js';
-import { hasCostlySeeds } from './programs/cost.js';
+import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
+import type { Diagnostic, Verdict } from '../../../core/runner/result.ts';
+import type { Profile } from './profile.ts';
+import { hasCostlySeeds } from './programs/cost.ts';
 
 /** Several seeds share one generated scenario, because loading a scenario takes a third as long as a short run. */
 export const SEEDS_PER_SCENARIO = 4;

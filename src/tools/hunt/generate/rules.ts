@@ -1,17 +1,17 @@
 // The diagnostics that a hunt shares with a sweep, or has in its own form.
-import { EXERCISE_IT } from '../../../core/runner/checks/expectation-outcome.js';
-import { type Checked, haveAllPassed } from '../../../core/runner/diagnostics/checks/checked.js';
-import { type FactOfSeeds, factsOfSeeds } from '../../../core/runner/diagnostics/checks/facts-of-seeds.js';
-import { knownFindings } from '../../../core/runner/diagnostics/checks/known-findings.js';
-import { unfinishedTests } from '../../../core/runner/diagnostics/checks/unfinished-tests.js';
-import { evidenceRules } from '../../../core/runner/diagnostics/registry.js';
-import type { AnyRule, Finding, Rule } from '../../../core/runner/diagnostics/rule.js';
-import { mayStopLines } from '../../../core/runner/diagnostics/setup/may-stop-lines.js';
-import type { FactTally } from '../../../core/runner/sweep/fact-totals.js';
-import { isStop } from '../../../core/runner/verdict/seed-facts.js';
-import type { Document } from '../../../core/scenario/text/document.js';
-import { type FactKind, severityOf, WAIVERS } from '../../../core/verdicts/table.js';
-import { unservedClients } from './unserved-clients.js';
+import { EXERCISE_IT } from '../../../core/runner/checks/expectation-outcome.ts';
+import { type Checked, haveAllPassed } from '../../../core/runner/diagnostics/checks/checked.ts';
+import { type FactOfSeeds, factsOfSeeds } from '../../../core/runner/diagnostics/checks/facts-of-seeds.ts';
+import { knownFindings } from '../../../core/runner/diagnostics/checks/known-findings.ts';
+import { unfinishedTests } from '../../../core/runner/diagnostics/checks/unfinished-tests.ts';
+import { evidenceRules } from '../../../core/runner/diagnostics/registry.ts';
+import type { AnyRule, Finding, Rule } from '../../../core/runner/diagnostics/rule.ts';
+import { mayStopLines } from '../../../core/runner/diagnostics/setup/may-stop-lines.ts';
+import type { FactTally } from '../../../core/runner/sweep/fact-totals.ts';
+import { isStop } from '../../../core/runner/verdict/seed-facts.ts';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import { type FactKind, severityOf, WAIVERS } from '../../../core/verdicts/table.ts';
+import { unservedClients } from './unserved-clients.ts';
 
 export interface Hunted extends Checked {
   readonly scope: 'whole';

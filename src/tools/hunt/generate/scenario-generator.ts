@@ -1,13 +1,13 @@
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { Draws } from '../../../core/sim/random/draws.js';
-import { randomStream } from '../../../core/sim/random/random.js';
-import type { BaseScenario } from './base-scenario.js';
-import { addingUntimed } from './checks/selection.js';
-import { turnWithGrammar } from './compound/turns.js';
-import { type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
-import { onReportedOperations, sparingTests } from './fault-entries.js';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { Draws } from '../../../core/sim/random/draws.ts';
+import { randomStream } from '../../../core/sim/random/random.ts';
+import type { BaseScenario } from './base-scenario.ts';
+import { addingUntimed } from './checks/selection.ts';
+import { turnWithGrammar } from './compound/turns.ts';
+import { type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.ts';
+import { onReportedOperations, sparingTests } from './fault-entries.ts';
 import {
   checksTooMuch,
   isHardToCheck,
@@ -16,24 +16,24 @@ import {
   resendsUnasked,
   withFewerOptions,
   without,
-} from './fault-model.js';
-import { needsFinalReads } from './final-reads.js';
-import { withLiveness } from './liveness.js';
-import { oneOffScenario } from './one-off-scenario.js';
-import type { Profile } from './profile.js';
-import { hasCostlySeeds, withAffordableLoad } from './programs/cost.js';
-import { asObserved } from './programs/triggers.js';
-import { turnForPrograms } from './programs/turns.js';
-import { recurringScenario } from './recurring-scenario.js';
-import { seedsPerScenario } from './result.js';
-import { churn, fileChanges, lostLeader, recovery, restarts, type Strategy } from './strategies/index.js';
+} from './fault-model.ts';
+import { needsFinalReads } from './final-reads.ts';
+import { withLiveness } from './liveness.ts';
+import { oneOffScenario } from './one-off-scenario.ts';
+import type { Profile } from './profile.ts';
+import { hasCostlySeeds, withAffordableLoad } from './programs/cost.ts';
+import { asObserved } from './programs/triggers.ts';
+import { turnForPrograms } from './programs/turns.ts';
+import { recurringScenario } from './recurring-scenario.ts';
+import { seedsPerScenario } from './result.ts';
+import { churn, fileChanges, lostLeader, recovery, restarts, type Strategy } from './strategies/index.ts';
 import {
   isTurnOfFiles,
   rotated,
   rotatedForOneServer,
   withInsertions,
   withUnequalReplicas,
-} from './strategies/rotation.js';
+} from './strategies/rotation.ts';
 
 /** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
 const ONE_OFF_TIMEOUT_US = 700_000;

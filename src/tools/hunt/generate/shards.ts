@@ -1,6 +1,6 @@
-import { UsageError } from '../../../core/options/usage-error.js';
-import { partOf, type Shard } from '../../../operations/workers/jobs/seeds/seeds.js';
-import { SEEDS_PER_SCENARIO } from './result.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { partOf, type Shard } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import { SEEDS_PER_SCENARIO } from './result.ts';
 
 /** A seed count larger than any hunt will reach. */
 export const ENDLESS = 1_000_000_000;

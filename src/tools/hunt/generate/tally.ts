@@ -1,25 +1,25 @@
-import { plural } from '../../../core/base/text/quantities.js';
-import { progress } from '../../../core/checkers/liveness/progress.js';
-import { readsConverge } from '../../../core/checkers/liveness/reads-converge.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import { isOptional } from '../../../core/runner/checks/examined.js';
-import { faultRules } from '../../../core/runner/diagnostics/registry.js';
-import { RuleSet } from '../../../core/runner/diagnostics/rule-set.js';
-import type { Diagnostic, RunResult } from '../../../core/runner/result.js';
-import { MAIN_FUNCTIONS } from '../../../core/runner/run-result.js';
-import { CheckTotals } from '../../../core/runner/sweep/check-totals.js';
-import { neverFiredEntries } from '../../../core/runner/sweep/fired.js';
-import { whichSeeds } from '../../../core/runner/sweep/wording.js';
-import { diagnosticOf, type Fact, IN_REASON } from '../../../core/runner/verdict/facts.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import type { Document } from '../../../core/scenario/text/document.js';
-import type { FactKind } from '../../../core/verdicts/table.js';
-import { stopsOf } from '../../../operations/workers/jobs/shrink/stops.js';
-import { huntedMarks } from './checks/exercised.js';
-import type { Profile } from './profile.js';
-import { omittedFaults } from './programs/coverage.js';
-import type { Finding, HuntEvidence } from './result.js';
-import { type Hunted, huntRules } from './rules.js';
+import { plural } from '../../../core/base/text/quantities.ts';
+import { progress } from '../../../core/checkers/liveness/progress.ts';
+import { readsConverge } from '../../../core/checkers/liveness/reads-converge.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import { isOptional } from '../../../core/runner/checks/examined.ts';
+import { faultRules } from '../../../core/runner/diagnostics/registry.ts';
+import { RuleSet } from '../../../core/runner/diagnostics/rule-set.ts';
+import type { Diagnostic, RunResult } from '../../../core/runner/result.ts';
+import { MAIN_FUNCTIONS } from '../../../core/runner/run-result.ts';
+import { CheckTotals } from '../../../core/runner/sweep/check-totals.ts';
+import { neverFiredEntries } from '../../../core/runner/sweep/fired.ts';
+import { whichSeeds } from '../../../core/runner/sweep/wording.ts';
+import { diagnosticOf, type Fact, IN_REASON } from '../../../core/runner/verdict/facts.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Document } from '../../../core/scenario/text/document.ts';
+import type { FactKind } from '../../../core/verdicts/table.ts';
+import { stopsOf } from '../../../operations/workers/jobs/shrink/stops.ts';
+import { huntedMarks } from './checks/exercised.ts';
+import type { Profile } from './profile.ts';
+import { omittedFaults } from './programs/coverage.ts';
+import type { Finding, HuntEvidence } from './result.ts';
+import { type Hunted, huntRules } from './rules.ts';
 
 /** A failing seed of a hunt. */
 export interface Failure extends Pick<Finding, 'property' | 'cause' | 'window' | 'message' | 'seed'> {

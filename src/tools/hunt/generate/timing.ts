@@ -1,6 +1,6 @@
-import type { Microseconds } from '../../../core/sim/message.js';
-import type { Draws } from '../../../core/sim/random/draws.js';
-import { inUs } from './random-options.js';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import type { Draws } from '../../../core/sim/random/draws.ts';
+import { inUs } from './random-options.ts';
 
 /** Real links and disks do not become slower than they would be for a protocol with this timeout. */
 const LONGEST_HARDWARE_SCALE_US = 1_000_000;

@@ -1,9 +1,9 @@
-import { plural, share } from '../../../core/base/text/quantities.js';
-import type { Model } from '../../../core/models/model.js';
-import { needsHistory } from '../../../core/runner/checks/check-traits.js';
-import { type Checked, haveAllPassed } from '../../../core/runner/diagnostics/checks/checked.js';
-import type { Finding, Rule, Tally } from '../../../core/runner/diagnostics/rule.js';
-import type { RunResult } from '../../../core/runner/result.js';
+import { plural, share } from '../../../core/base/text/quantities.ts';
+import type { Model } from '../../../core/models/model.ts';
+import { needsHistory } from '../../../core/runner/checks/check-traits.ts';
+import { type Checked, haveAllPassed } from '../../../core/runner/diagnostics/checks/checked.ts';
+import type { Finding, Rule, Tally } from '../../../core/runner/diagnostics/rule.ts';
+import type { RunResult } from '../../../core/runner/result.ts';
 
 /** A seed hardly serves its clients if a smaller fraction of its operations gets a response. */
 const HARDLY = 0.2;

@@ -1,5 +1,5 @@
-import { faultOf } from '../../../core/faults/traits.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
+import { faultOf } from '../../../core/faults/traits.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
 
 /** Counts the faults that the settle phase ends in their first half, so that a seed would hardly test them. */
 export function countWastedFaults({ faults, run }: Scenario): number {

@@ -1,15 +1,15 @@
 // Derives the limits that the user's own faults set for every generated scenario.
 
-import type { FaultEntry } from '../../../core/faults/fault.js';
-import { faultOf, stopsNodes, takesOut } from '../../../core/faults/traits.js';
-import { clock } from '../../../core/faults/verbs/clock.js';
-import { isolate } from '../../../core/faults/verbs/cuts.js';
-import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { Scenario } from '../../../core/scenario/scenario.js';
-import { latest } from '../../../core/scenario/sections/faults/schedule.js';
-import type { Microseconds } from '../../../core/sim/message.js';
-import { probedNodes, repairsInTurn } from './profile.js';
+import type { FaultEntry } from '../../../core/faults/fault.ts';
+import { faultOf, stopsNodes, takesOut } from '../../../core/faults/traits.ts';
+import { clock } from '../../../core/faults/verbs/clock.ts';
+import { isolate } from '../../../core/faults/verbs/cuts.ts';
+import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { latest } from '../../../core/scenario/sections/faults/schedule.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
+import { probedNodes, repairsInTurn } from './profile.ts';
 
 export interface WrittenLimits {
   /** The shortest fault phase in which every written fault runs as written. */

@@ -1,12 +1,12 @@
 // Tells the user if the probe could not measure the timeout to which a hunt scales its faults.
 
-import { duration } from '../../../core/base/text/quantities.js';
-import { crash } from '../../../core/faults/verbs/crash.js';
-import type { Fact } from '../../../core/runner/verdict/facts.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { BaseScenario } from '../generate/base-scenario.js';
-import { type Profile, probedNodes } from '../generate/profile.js';
-import type { HuntEvidence } from '../generate/result.js';
+import { duration } from '../../../core/base/text/quantities.ts';
+import { crash } from '../../../core/faults/verbs/crash.ts';
+import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { BaseScenario } from '../generate/base-scenario.ts';
+import { type Profile, probedNodes } from '../generate/profile.ts';
+import type { HuntEvidence } from '../generate/result.ts';
 
 const SYMPTOMS = {
   start: 'the cluster did not start to work',

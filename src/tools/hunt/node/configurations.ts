@@ -1,16 +1,16 @@
 // Decides what stays fixed when scenarios that were written for `run` are hunted.
 
 import { dirname, resolve } from 'node:path';
-import { equalJson } from '../../../core/models/json.js';
-import type { Json } from '../../../core/models/model.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import { type Document, loadScenarios } from '../../../core/scenario/index.js';
-import { isProtocolFile } from '../../../core/scenario/registry.js';
-import type { Selection } from '../../../operations/load/select.js';
-import { GENERATED, type Subject, subjectOf } from '../../../operations/workers/jobs/subject.js';
-import { labelOf } from '../../../report/label.js';
-import type { SkippedHunt } from '../generate/result.js';
-import { dropsMayStop, sharedExpectations } from './shared-expectations.js';
+import { equalJson } from '../../../core/models/json.ts';
+import type { Json } from '../../../core/models/model.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import { type Document, loadScenarios } from '../../../core/scenario/index.ts';
+import { isProtocolFile } from '../../../core/scenario/registry.ts';
+import type { Selection } from '../../../operations/load/select.ts';
+import { GENERATED, type Subject, subjectOf } from '../../../operations/workers/jobs/subject.ts';
+import { labelOf } from '../../../report/label.ts';
+import type { SkippedHunt } from '../generate/result.ts';
+import { dropsMayStop, sharedExpectations } from './shared-expectations.ts';
 
 /** The fields that describe one experiment, as opposed to the system under test and its guarantees. */
 const EXPERIMENT = {

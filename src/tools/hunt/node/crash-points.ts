@@ -1,27 +1,27 @@
-import { kill } from '../../../core/faults/verbs/terminate.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { capabilitiesOf } from '../../../core/plugin/capabilities-of.js';
-import type { Diagnostic } from '../../../core/runner/result.js';
-import type { RunFact } from '../../../core/runner/run-result.js';
-import { diagnosticOf, type Fact } from '../../../core/runner/verdict/facts.js';
-import { commandVerdict, findingName, scenarioVerdict } from '../../../core/verdicts/verdicts.js';
-import { budgetMsOf } from '../../../operations/options.js';
-import { shardOf } from '../../../operations/sweeps/shard.js';
-import { atLeastOne } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { Stop } from '../../../operations/workers/pool/stop.js';
-import { plural } from '../../../report/terminal/text.js';
-import type { AttemptRun } from '../crash-points/attempt-job.js';
-import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.js';
-import { FailingPoints } from '../crash-points/failing-points.js';
-import { KnownStates } from '../crash-points/known-states.js';
-import type { PointRun } from '../crash-points/observed-run.js';
-import { type Attempt, CrashPlan } from '../crash-points/plan.js';
-import type { ReducedRun } from '../crash-points/reduce-job.js';
-import { verbsFor } from '../crash-points/scenarios.js';
-import type { Setup, Survey } from '../crash-points/survey-job.js';
-import type { HuntResult } from '../generate/result.js';
-import { HuntTally } from '../generate/tally.js';
+import { kill } from '../../../core/faults/verbs/terminate.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { Diagnostic } from '../../../core/runner/result.ts';
+import type { RunFact } from '../../../core/runner/run-result.ts';
+import { diagnosticOf, type Fact } from '../../../core/runner/verdict/facts.ts';
+import { commandVerdict, findingName, scenarioVerdict } from '../../../core/verdicts/verdicts.ts';
+import { budgetMsOf } from '../../../operations/options.ts';
+import { shardOf } from '../../../operations/sweeps/shard.ts';
+import { atLeastOne } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { Stop } from '../../../operations/workers/pool/stop.ts';
+import { plural } from '../../../report/terminal/text.ts';
+import type { AttemptRun } from '../crash-points/attempt-job.ts';
+import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.ts';
+import { FailingPoints } from '../crash-points/failing-points.ts';
+import { KnownStates } from '../crash-points/known-states.ts';
+import type { PointRun } from '../crash-points/observed-run.ts';
+import { type Attempt, CrashPlan } from '../crash-points/plan.ts';
+import type { ReducedRun } from '../crash-points/reduce-job.ts';
+import { verbsFor } from '../crash-points/scenarios.ts';
+import type { Setup, Survey } from '../crash-points/survey-job.ts';
+import type { HuntResult } from '../generate/result.ts';
+import { HuntTally } from '../generate/tally.ts';
 import {
   failureCountsOf,
   type HuntOutcome,
@@ -29,10 +29,10 @@ import {
   savingPlanOf,
   timeUntil,
   withReplay,
-} from './hunt-subject.js';
-import { huntJobs } from './jobs.js';
-import { type HuntOptions, maxFailuresOf } from './options.js';
-import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.js';
+} from './hunt-subject.ts';
+import { huntJobs } from './jobs.ts';
+import { type HuntOptions, maxFailuresOf } from './options.ts';
+import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.ts';
 
 /**
  * How many attempts are chosen before the results of earlier ones are known. This must not depend on the number of

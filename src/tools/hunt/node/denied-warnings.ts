@@ -1,5 +1,5 @@
-import { deniedWarnings } from '../../../core/runner/verdict/facts.js';
-import type { HuntResult } from '../generate/result.js';
+import { deniedWarnings } from '../../../core/runner/verdict/facts.ts';
+import type { HuntResult } from '../generate/result.ts';
 
 /** Turns every warning of a hunt into a failure, as `--deny-warnings` asks. */
 export function withDeniedWarnings(result: HuntResult): HuntResult {

@@ -1,6 +1,6 @@
-import { knownEntryOf } from '../../../core/runner/checks/findings.js';
-import { signatureOf } from '../../../operations/store/corpus/signature.js';
-import type { Finding } from '../generate/result.js';
+import { knownEntryOf } from '../../../core/runner/checks/findings.ts';
+import { signatureOf } from '../../../operations/store/corpus/signature.ts';
+import type { Finding } from '../generate/result.ts';
 
 type Comparable = Pick<Finding, 'property' | 'cause' | 'window' | 'alsoViolates' | 'seed' | 'text' | 'isShrunk'> & {
   readonly isKnown?: boolean;

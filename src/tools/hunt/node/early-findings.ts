@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
-import { findingName } from '../../../core/verdicts/verdicts.js';
-import type { Failure } from '../generate/tally.js';
-import { type GeneratingPlan, unshrunkText, warn } from './findings.js';
+import { findingName } from '../../../core/verdicts/verdicts.ts';
+import type { Failure } from '../generate/tally.ts';
+import { type GeneratingPlan, unshrunkText, warn } from './findings.ts';
 
 /** Saves the first failure of each kind during the search, so that a hunt that is killed loses none. */
 export class EarlyFindings {

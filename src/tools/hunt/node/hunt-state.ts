@@ -1,13 +1,13 @@
 import { closeSync, existsSync, openSync, rmSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { makeDirectory, reasonOf, writeFileAtomically } from '../../../io/sink.js';
-import { OutputError } from '../../../io/write-all.js';
-import type { Corpus } from '../../../operations/store/corpus/corpus.js';
-import { count, parseDocument, readJson } from '../../../operations/store/formats/read-document.js';
-import { migrate } from '../../../operations/store/migrations/formats.js';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { makeDirectory, reasonOf, writeFileAtomically } from '../../../io/sink.ts';
+import { OutputError } from '../../../io/write-all.ts';
+import type { Corpus } from '../../../operations/store/corpus/corpus.ts';
+import { count, parseDocument, readJson } from '../../../operations/store/formats/read-document.ts';
+import { migrate } from '../../../operations/store/migrations/formats.ts';
 
 /** The position of a hunt, from which a later hunt resumes. */
 export interface HuntPosition {

@@ -1,29 +1,29 @@
 import { existsSync, statSync } from 'node:fs';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { isProtocolFile } from '../../../core/scenario/registry.js';
-import { buildIdentity } from '../../../io/build-identity.js';
-import { bundledFile, locateScenario } from '../../../io/bundled-paths.js';
-import { parseChanges } from '../../../operations/load/changes.js';
-import { filterOf } from '../../../operations/load/filter.js';
-import { loadProtocol } from '../../../operations/load/load-protocol.js';
-import { protocolsNamedIn } from '../../../operations/load/protocols.js';
-import { forSweep, pathOrSource, type ScenarioInput, selectScenarios } from '../../../operations/load/select.js';
-import { jobsOf } from '../../../operations/options.js';
-import { type Identity, identityOf, identityOfAll } from '../../../operations/store/formats/identity.js';
-import { shardOf } from '../../../operations/sweeps/shard.js';
-import { withPool } from '../../../operations/workers/pool/pool.js';
-import type { StopReason } from '../../../operations/workers/pool/stop.js';
-import { plainPainter } from '../../../report/painter.js';
-import { quoted } from '../../../report/reproduce.js';
-import type { HuntResult } from '../generate/result.js';
-import { huntText } from '../report.js';
-import { withoutNamedNemesis } from './configurations.js';
-import { huntCrashPoints } from './crash-points.js';
-import { afterRegressions, huntSelection } from './hunt-selection.js';
-import { huntSubject } from './hunt-subject.js';
-import { generatorFlagsOf, type HuntOptions, limitsOf } from './options.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { isProtocolFile } from '../../../core/scenario/registry.ts';
+import { buildIdentity } from '../../../io/build-identity.ts';
+import { bundledFile, locateScenario } from '../../../io/bundled-paths.ts';
+import { parseChanges } from '../../../operations/load/changes.ts';
+import { filterOf } from '../../../operations/load/filter.ts';
+import { loadProtocol } from '../../../operations/load/load-protocol.ts';
+import { protocolsNamedIn } from '../../../operations/load/protocols.ts';
+import { forSweep, pathOrSource, type ScenarioInput, selectScenarios } from '../../../operations/load/select.ts';
+import { jobsOf } from '../../../operations/options.ts';
+import { type Identity, identityOf, identityOfAll } from '../../../operations/store/formats/identity.ts';
+import { shardOf } from '../../../operations/sweeps/shard.ts';
+import { withPool } from '../../../operations/workers/pool/pool.ts';
+import type { StopReason } from '../../../operations/workers/pool/stop.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import { quoted } from '../../../report/reproduce.ts';
+import type { HuntResult } from '../generate/result.ts';
+import { huntText } from '../report.ts';
+import { withoutNamedNemesis } from './configurations.ts';
+import { huntCrashPoints } from './crash-points.ts';
+import { afterRegressions, huntSelection } from './hunt-selection.ts';
+import { huntSubject } from './hunt-subject.ts';
+import { generatorFlagsOf, type HuntOptions, limitsOf } from './options.ts';
 
-export type { HuntOptions, HuntProgress } from './options.js';
+export type { HuntOptions, HuntProgress } from './options.ts';
 
 /** The result of `hunt`. */
 export interface HuntReport extends HuntResult {

@@ -1,16 +1,16 @@
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { nameJobs } from '../../../operations/workers/pool/named-job.js';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { nameJobs } from '../../../operations/workers/pool/named-job.ts';
 
 export const huntJobs = nameJobs({
-  hunt: async () => (await import('../generate/hunt-job.js')).huntJob,
-  surveyPoints: async () => (await import('../crash-points/survey-job.js')).surveyJob,
-  crashStates: async () => (await import('../crash-points/states-job.js')).statesJob,
-  attemptPoint: async () => (await import('../crash-points/attempt-job.js')).attemptJob,
-  reducePoint: async () => (await import('../crash-points/reduce-job.js')).reduceJob,
+  hunt: async () => (await import('../generate/hunt-job.ts')).huntJob,
+  surveyPoints: async () => (await import('../crash-points/survey-job.ts')).surveyJob,
+  crashStates: async () => (await import('../crash-points/states-job.ts')).statesJob,
+  attemptPoint: async () => (await import('../crash-points/attempt-job.ts')).attemptJob,
+  reducePoint: async () => (await import('../crash-points/reduce-job.ts')).reduceJob,
   probe: async (subject: Subject | null) => {
-    const { probeJob } = await import('../generate/probe.js');
+    const { probeJob } = await import('../generate/probe.ts');
     if (!subject?.isUserCode) return probeJob(null);
-    const { probeCacheOf } = await import('./probe-cache.js');
+    const { probeCacheOf } = await import('./probe-cache.ts');
     return probeJob(await probeCacheOf(subject));
   },
 });

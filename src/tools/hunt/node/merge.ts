@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
-import type { Diagnostic } from '../../../core/runner/result.js';
-import { diagnosticOf } from '../../../core/runner/verdict/facts.js';
-import { worstVerdict } from '../../../core/verdicts/verdicts.js';
-import { findReports } from '../../../io/files.js';
-import type { MergeOptions } from '../../../operations/merge.js';
-import { requireAllShards } from '../../../operations/store/formats/match-shards.js';
-import { readHuntShard } from '../../../operations/store/formats/read-report.js';
-import { plainPainter } from '../../../report/painter.js';
-import type { Finding, HuntResult, StopFinding } from '../generate/result.js';
-import { huntText } from '../report.js';
-import { distinctFindings } from './distinct-findings.js';
-import { distinctStops, stopsField } from './stops.js';
-import { huntTotalsOf } from './totals.js';
+import type { Diagnostic } from '../../../core/runner/result.ts';
+import { diagnosticOf } from '../../../core/runner/verdict/facts.ts';
+import { worstVerdict } from '../../../core/verdicts/verdicts.ts';
+import { findReports } from '../../../io/files.ts';
+import type { MergeOptions } from '../../../operations/merge.ts';
+import { requireAllShards } from '../../../operations/store/formats/match-shards.ts';
+import { readHuntShard } from '../../../operations/store/formats/read-report.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import type { Finding, HuntResult, StopFinding } from '../generate/result.ts';
+import { huntText } from '../report.ts';
+import { distinctFindings } from './distinct-findings.ts';
+import { distinctStops, stopsField } from './stops.ts';
+import { huntTotalsOf } from './totals.ts';
 
 type HuntShard = ReturnType<typeof readHuntShard>;
 

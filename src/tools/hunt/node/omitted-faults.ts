@@ -1,5 +1,5 @@
-import type { Fact } from '../../../core/runner/verdict/facts.js';
-import type { BaseScenario } from '../generate/base-scenario.js';
+import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { BaseScenario } from '../generate/base-scenario.ts';
 
 const REMEDY = 'To search further, also hunt the scenario without its faults';
 

@@ -1,16 +1,16 @@
-import { quoted, variantFlag } from '../../../core/base/text/commands.js';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { parseChanges } from '../../../operations/load/changes.js';
-import type { FilterOptions } from '../../../operations/load/filter.js';
-import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.js';
-import type { OutputOptions } from '../../../operations/store/formats/artifact.js';
-import { isCredential } from '../../../operations/store/secrets/kinds.js';
-import { checksumOf } from '../../../operations/store/secrets/placeholders.js';
-import { shardOf } from '../../../operations/sweeps/shard.js';
-import { atLeastOne } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { Changes } from '../../../operations/workers/jobs/subject.js';
-import { huntSeeds } from '../generate/shards.js';
-import type { HuntKey } from './hunt-state.js';
+import { quoted, variantFlag } from '../../../core/base/text/commands.ts';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { parseChanges } from '../../../operations/load/changes.ts';
+import type { FilterOptions } from '../../../operations/load/filter.ts';
+import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.ts';
+import type { OutputOptions } from '../../../operations/store/formats/artifact.ts';
+import { isCredential } from '../../../operations/store/secrets/kinds.ts';
+import { checksumOf } from '../../../operations/store/secrets/placeholders.ts';
+import { shardOf } from '../../../operations/sweeps/shard.ts';
+import { atLeastOne } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { Changes } from '../../../operations/workers/jobs/subject.ts';
+import { huntSeeds } from '../generate/shards.ts';
+import type { HuntKey } from './hunt-state.ts';
 
 /** Options of `hunt`. */
 export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {

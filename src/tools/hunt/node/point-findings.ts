@@ -1,18 +1,18 @@
 // Turns the failures of `hunt --crash-points` into findings.
 
-import { knownEntryOf } from '../../../core/runner/checks/findings.js';
-import { Sweep } from '../../../core/runner/sweep/sweep.js';
-import { shrunkName } from '../../../core/scenario/shrunk-name.js';
-import { hashText } from '../../../core/sim/hash.js';
-import { movedTo } from '../../../operations/shrink.js';
-import { describeRerun } from '../../../operations/store/corpus/rerun.js';
-import { signatureOf } from '../../../operations/store/corpus/signature.js';
-import { writeRegression } from '../../../operations/store/formats/regression-file.js';
-import { Stop } from '../../../operations/workers/pool/stop.js';
-import type { PointRun } from '../crash-points/observed-run.js';
-import type { ReducedRun } from '../crash-points/reduce-job.js';
-import { PointScenarios } from '../crash-points/scenarios.js';
-import type { Failure } from '../generate/tally.js';
+import { knownEntryOf } from '../../../core/runner/checks/findings.ts';
+import { Sweep } from '../../../core/runner/sweep/sweep.ts';
+import { shrunkName } from '../../../core/scenario/shrunk-name.ts';
+import { hashText } from '../../../core/sim/hash.ts';
+import { movedTo } from '../../../operations/shrink.ts';
+import { describeRerun } from '../../../operations/store/corpus/rerun.ts';
+import { signatureOf } from '../../../operations/store/corpus/signature.ts';
+import { writeRegression } from '../../../operations/store/formats/regression-file.ts';
+import { Stop } from '../../../operations/workers/pool/stop.ts';
+import type { PointRun } from '../crash-points/observed-run.ts';
+import type { ReducedRun } from '../crash-points/reduce-job.ts';
+import { PointScenarios } from '../crash-points/scenarios.ts';
+import type { Failure } from '../generate/tally.ts';
 import {
   type Draft,
   derivedSubject,
@@ -21,7 +21,7 @@ import {
   saveDrafts,
   saveRun,
   worthShrinking,
-} from './findings.js';
+} from './findings.ts';
 
 const TAG_DIGITS = 6;
 

@@ -1,12 +1,12 @@
 // Keeps the profiles of costly nodes on disk, because a probe costs as much as several seeds.
 import { resolve } from 'node:path';
-import { customProtocolPath } from '../../../core/scenario/load.js';
-import { cachedProbe } from '../../../io/probe-results.js';
-import { identityOf } from '../../../operations/store/formats/identity.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { probeInputsOf } from '../../../programs/node.js';
-import type { ProbeCache } from '../generate/probe.js';
-import { hasCostlySeeds } from '../generate/programs/cost.js';
+import { customProtocolPath } from '../../../core/scenario/load.ts';
+import { cachedProbe } from '../../../io/probe-results.ts';
+import { identityOf } from '../../../operations/store/formats/identity.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { probeInputsOf } from '../../../programs/node.ts';
+import type { ProbeCache } from '../generate/probe.ts';
+import { hasCostlySeeds } from '../generate/programs/cost.ts';
 
 /** Returns null if the nodes can read something that splitbrain does not see. */
 export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null> {

@@ -1,6 +1,6 @@
-import type { RunResult } from '../../../core/runner/result.js';
-import { workOf } from '../../../core/runner/work.js';
-import { SEEDS_PER_SCENARIO } from '../generate/result.js';
+import type { RunResult } from '../../../core/runner/result.ts';
+import { workOf } from '../../../core/runner/work.ts';
+import { SEEDS_PER_SCENARIO } from '../generate/result.ts';
 
 /** Generating, setting up and judging a run takes as long as this many of its events. */
 const WORK_PER_SEED = 600;

@@ -1,13 +1,13 @@
 // Decides what the hunt of a configuration takes from the expectations of the scenarios that share it.
-import { findLiveness } from '../../../core/checkers/liveness/registry.js';
-import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.js';
-import type { Fact } from '../../../core/runner/verdict/facts.js';
-import type { Document } from '../../../core/scenario/index.js';
-import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.js';
-import { hasDeadline } from '../../../core/scenario/sections/eventually.js';
-import type { Subject } from '../../../operations/workers/jobs/subject.js';
-import { labelOf } from '../../../report/label.js';
-import { inUs } from '../generate/random-options.js';
+import { findLiveness } from '../../../core/checkers/liveness/registry.ts';
+import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.ts';
+import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.ts';
+import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
+import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import { labelOf } from '../../../report/label.ts';
+import { inUs } from '../generate/random-options.ts';
 
 /** A scenario with a permanent fault declares `mayStop` for that fault, which the hunt removes. */
 export function dropsMayStop(scenario: Scenario): boolean {

@@ -1,11 +1,11 @@
 // A stop that fails no seed is saved like a failure. It never enters the corpus, whose files must fail for as
 // long as their bug exists.
 
-import { STOPS, severityOf } from '../../../core/verdicts/table.js';
-import { Corpus } from '../../../operations/store/corpus/corpus.js';
-import type { HuntResult, StopFinding } from '../generate/result.js';
-import type { FirstStop } from '../generate/tally.js';
-import { type FindingsPlan, shrunkDraft, warn } from './findings.js';
+import { STOPS, severityOf } from '../../../core/verdicts/table.ts';
+import { Corpus } from '../../../operations/store/corpus/corpus.ts';
+import type { HuntResult, StopFinding } from '../generate/result.ts';
+import type { FirstStop } from '../generate/tally.ts';
+import { type FindingsPlan, shrunkDraft, warn } from './findings.ts';
 
 /** Saves the stops, and shrinks those without a waiver, the most severe first. */
 export async function stopFindingsOf(stops: Iterable<FirstStop>, plan: FindingsPlan): Promise<readonly StopFinding[]> {

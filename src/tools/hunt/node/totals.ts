@@ -1,5 +1,5 @@
-import { worstVerdict } from '../../../core/verdicts/verdicts.js';
-import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/result.js';
+import { worstVerdict } from '../../../core/verdicts/verdicts.ts';
+import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/result.ts';
 
 /** Adds up the counts of several hunts, which may be shards or configurations. */
 export function huntTotalsOf(parts: readonly HuntResult[]) {

@@ -1,8 +1,8 @@
 import { constants, copyFileSync, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { makeDirectory } from '../../../io/sink.js';
-import { labFiles, openLab } from './lab.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { makeDirectory } from '../../../io/sink.ts';
+import { labFiles, openLab } from './lab.ts';
 
 /** Options of `createLab`. */
 export interface CreateLabOptions {

@@ -1,21 +1,21 @@
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, sep } from 'node:path';
-import { withoutSecrets } from '../../../core/base/text/secrets.js';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { makeDirectory, writeFileAtomically } from '../../../io/sink.js';
-import { OutputError } from '../../../io/write-all.js';
-import { parseDuration } from '../../../operations/load/duration.js';
-import { readSources } from '../../../operations/load/load.js';
-import { playerPage } from '../../../operations/load/player.js';
-import type { CommonOptions } from '../../../operations/options.js';
-import { hideSecretsOf } from '../../../operations/store/secrets/find-secrets.js';
-import { pageOf } from '../../../report/page/opening.js';
-import { quoted } from '../../../report/reproduce.js';
-import type { ScenarioGrade, StageGrade, SubmissionGrade } from '../report/grades.js';
-import { GraderProcess, type GraderSettings, KilledError } from './grader-process.js';
-import { type Lab, labFiles, stagesOf } from './lab.js';
-import type { ScenarioOutcome } from './messages.js';
+import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { makeDirectory, writeFileAtomically } from '../../../io/sink.ts';
+import { OutputError } from '../../../io/write-all.ts';
+import { parseDuration } from '../../../operations/load/duration.ts';
+import { readSources } from '../../../operations/load/load.ts';
+import { playerPage } from '../../../operations/load/player.ts';
+import type { CommonOptions } from '../../../operations/options.ts';
+import { hideSecretsOf } from '../../../operations/store/secrets/find-secrets.ts';
+import { pageOf } from '../../../report/page/opening.ts';
+import { quoted } from '../../../report/reproduce.ts';
+import type { ScenarioGrade, StageGrade, SubmissionGrade } from '../report/grades.ts';
+import { GraderProcess, type GraderSettings, KilledError } from './grader-process.ts';
+import { type Lab, labFiles, stagesOf } from './lab.ts';
+import type { ScenarioOutcome } from './messages.ts';
 import {
   build,
   copyFiles,
@@ -26,7 +26,7 @@ import {
   SubmissionError,
   solutionFolder,
   submittedFiles,
-} from './workspace.js';
+} from './workspace.ts';
 
 export interface GradingPlan extends Pick<CommonOptions, 'signal' | 'onWarning'> {
   readonly lab: Lab;

@@ -1,14 +1,14 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { isInPath } from '../../../io/search-path.js';
-import { type CommonOptions, jobsOf } from '../../../operations/options.js';
-import { selectSeeds } from '../../../operations/workers/jobs/seeds/seeds.js';
-import type { GradeReport, SubmissionGrade } from '../report/grades.js';
-import { gradeFolder } from './grade-folder.js';
-import { bundledLabs, type Lab, openLab, readManifest, scenarioFiles, stagesOf } from './lab.js';
-import { MANIFEST } from './submission-rules.js';
-import { languageOf, nestedFolders, solutionFolder } from './workspace.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { isInPath } from '../../../io/search-path.ts';
+import { type CommonOptions, jobsOf } from '../../../operations/options.ts';
+import { selectSeeds } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { GradeReport, SubmissionGrade } from '../report/grades.ts';
+import { gradeFolder } from './grade-folder.ts';
+import { bundledLabs, type Lab, openLab, readManifest, scenarioFiles, stagesOf } from './lab.ts';
+import { MANIFEST } from './submission-rules.ts';
+import { languageOf, nestedFolders, solutionFolder } from './workspace.ts';
 
 /** Options of `grade`. */
 export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'> {

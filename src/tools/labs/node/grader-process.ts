@@ -1,10 +1,10 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { seconds } from '../../../core/base/text/quantities.js';
-import { childLauncher } from '../../../io/package-root.js';
-import { CPU_FD } from './cpu-meter.js';
-import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
+import { seconds } from '../../../core/base/text/quantities.ts';
+import { childLauncher } from '../../../io/package-root.ts';
+import { CPU_FD } from './cpu-meter.ts';
+import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.ts';
 
 /** A submission must reach this limit before a container of 768 MB, Gradescope's default, kills its process. */
 const HEAP_MB = 400;

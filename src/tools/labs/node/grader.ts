@@ -3,16 +3,16 @@
  * the user's code, not even its top-level statements.
  */
 
-import { UsageError } from '../../../core/options/usage-error.js';
-import { allowEngineFlags } from '../../../io/engine.js';
-import { InvalidScenarioError } from '../../../operations/load/select.js';
-import { resetResponseTimeout } from '../../../programs/node.js';
-import { startCpuMeter } from './cpu-meter.js';
-import type { GraderMessage, GraderRequest } from './messages.js';
-import { shortTimerWatch } from './slips.js';
-import { Submission, type Trial } from './submission.js';
-import { searchSystematically } from './systematic-search.js';
-import { runSeeds } from './trial-seeds.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { allowEngineFlags } from '../../../io/engine.ts';
+import { InvalidScenarioError } from '../../../operations/load/select.ts';
+import { resetResponseTimeout } from '../../../programs/node.ts';
+import { startCpuMeter } from './cpu-meter.ts';
+import type { GraderMessage, GraderRequest } from './messages.ts';
+import { shortTimerWatch } from './slips.ts';
+import { Submission, type Trial } from './submission.ts';
+import { searchSystematically } from './systematic-search.ts';
+import { runSeeds } from './trial-seeds.ts';
 
 allowEngineFlags();
 startCpuMeter();

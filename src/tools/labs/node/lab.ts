@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { UsageError } from '../../../core/options/usage-error.js';
-import { packageRoot } from '../../../io/package-root.js';
-import { readText } from '../../../io/text-file.js';
-import { MANIFEST } from './submission-rules.js';
+import { UsageError } from '../../../core/options/usage-error.ts';
+import { packageRoot } from '../../../io/package-root.ts';
+import { readText } from '../../../io/text-file.ts';
+import { MANIFEST } from './submission-rules.ts';
 
 const name = v.pipe(v.string(), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected a name in kebab-case'));
 const path = v.pipe(v.string(), v.regex(/^\w[\w.-]*(\/\w[\w.-]*)*$/, 'expected a relative path inside the lab'));

@@ -1,7 +1,7 @@
-import type { Artifact } from '../../../operations/store/formats/artifact.js';
-import type { Order } from '../../../report/page/opening.js';
-import type { ScenarioGrade } from '../report/grades.js';
-import type { Lab } from './lab.js';
+import type { Artifact } from '../../../operations/store/formats/artifact.ts';
+import type { Order } from '../../../report/page/opening.ts';
+import type { ScenarioGrade } from '../report/grades.ts';
+import type { Lab } from './lab.ts';
 
 /** Asks a grader process to grade one scenario. */
 export interface GraderRequest {

@@ -1,6 +1,6 @@
 import { sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { RunViolation } from '../../../core/runner/result.js';
+import type { RunViolation } from '../../../core/runner/result.ts';
 
 const FRAME = /^\s+at /;
 

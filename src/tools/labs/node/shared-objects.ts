@@ -1,4 +1,4 @@
-import type { Host } from '../../../core/sim/node.js';
+import type { Host } from '../../../core/sim/node.ts';
 
 /** The built-in objects on which a program is likely to store a value. */
 const BUILT_IN = { Array, console, Date, Function, JSON, Map, Math, Number, Object, process, Set, String, Symbol };

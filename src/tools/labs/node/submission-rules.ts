@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
-import { isPure, PERMITTED } from '../../../operations/load/isolation/pure-modules.js';
+import { isPure, PERMITTED } from '../../../operations/load/isolation/pure-modules.ts';
 
 export const MANIFEST = 'lab.yaml';
 
@@ -11,7 +11,7 @@ export async function importWarnings(scenarioFiles: readonly string[]): Promise<
   const folders = new Set(scenarioFiles.flatMap((file) => [resolve(dirname(file)), resolve(dirname(file), '..')]));
   const labs = [...folders].filter((folder) => existsSync(join(folder, MANIFEST)));
   if (labs.length === 0) return [];
-  const { localModules, specifiersOf } = await import('../../../io/imports.js');
+  const { localModules, specifiersOf } = await import('../../../io/imports.ts');
   const submitted = (await Promise.all(labs.map(submittedIn))).flat();
   const files = new Set((await Promise.all(submitted.map(localModules))).flat());
   return [...files].flatMap((file) =>
@@ -25,7 +25,7 @@ export async function importWarnings(scenarioFiles: readonly string[]): Promise<
 }
 
 async function submittedIn(folder: string): Promise<readonly string[]> {
-  const { readManifest } = await import('./lab.js');
+  const { readManifest } = await import('./lab.ts');
   try {
     const names = Object.values(readManifest(folder).languages).flatMap(({ submit }) => submit);
     return names.filter((name) => /\.m?[jt]s$/.test(name)).map((name) => join(folder, name));

@@ -1,8 +1,8 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { accessSync, constants, copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { makeDirectory } from '../../../io/sink.js';
-import { filesIn, type Lab, labFiles } from './lab.js';
+import { makeDirectory } from '../../../io/sink.ts';
+import { filesIn, type Lab, labFiles } from './lab.ts';
 
 /** The submission cannot run, and scores no points. */
 export class SubmissionError extends Error {}

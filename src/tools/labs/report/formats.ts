@@ -1,11 +1,11 @@
-import { asInvoked } from '../../../core/base/text/commands.js';
-import { jsonText, printable, visibleLines } from '../../../core/base/text/display.js';
-import type { Painter } from '../../../report/painter.js';
-import { csvTable } from '../../../report/reporters/csv.js';
-import { junitDocument } from '../../../report/reporters/junit.js';
-import { tableLines } from '../../../report/terminal/table.js';
-import { stack } from '../../../report/terminal/text.js';
-import type { GradeReport, ScenarioGrade, SubmissionGrade } from './grades.js';
+import { asInvoked } from '../../../core/base/text/commands.ts';
+import { jsonText, printable, visibleLines } from '../../../core/base/text/display.ts';
+import type { Painter } from '../../../report/painter.ts';
+import { csvTable } from '../../../report/reporters/csv.ts';
+import { junitDocument } from '../../../report/reporters/junit.ts';
+import { tableLines } from '../../../report/terminal/table.ts';
+import { stack } from '../../../report/terminal/text.ts';
+import type { GradeReport, ScenarioGrade, SubmissionGrade } from './grades.ts';
 
 /** The output formats that `grade --reporter` accepts. A format returns null if it cannot express the report. */
 export const gradeFormats: Readonly<Record<string, (report: GradeReport, painter: Painter) => string | null>> = {

@@ -1,20 +1,20 @@
-import type { RunRecord, RunResult } from '../../../core/runner/result.js';
-import type { SeedRun } from '../../../core/runner/run.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../../../operations/load/failing-seed.js';
-import type { ScenarioInput } from '../../../operations/load/select.js';
-import { budgetMsOf, type TimeBudget } from '../../../operations/options.js';
-import { NO_ROOM } from '../../../operations/sweeps/run-scenarios.js';
-import type { InspectInput } from '../../../operations/workers/jobs/programs/inspect.js';
-import { basicJobs } from '../../../operations/workers/pool/jobs.js';
-import { withPool } from '../../../operations/workers/pool/pool.js';
-import { runJob } from '../../../operations/workers/pool/run-job.js';
-import { Stop, type StopReason } from '../../../operations/workers/pool/stop.js';
-import { formatTimeline } from '../../../report/counterexample/format-timeline.js';
-import { notationOf } from '../../../report/counterexample/notation.js';
-import { plainPainter } from '../../../report/painter.js';
-import type { FileWindow } from '../../../report/processes/file-windows.js';
-import type { Inspection } from '../../../report/results/inspection.js';
-import { exploreJobs } from '../../explore/node/jobs.js';
+import type { RunRecord, RunResult } from '../../../core/runner/result.ts';
+import type { SeedRun } from '../../../core/runner/run.ts';
+import { chooseRun, type OneRun, type SeedChoice } from '../../../operations/load/failing-seed.ts';
+import type { ScenarioInput } from '../../../operations/load/select.ts';
+import { budgetMsOf, type TimeBudget } from '../../../operations/options.ts';
+import { NO_ROOM } from '../../../operations/sweeps/run-scenarios.ts';
+import type { InspectInput } from '../../../operations/workers/jobs/programs/inspect.ts';
+import { basicJobs } from '../../../operations/workers/pool/jobs.ts';
+import { withPool } from '../../../operations/workers/pool/pool.ts';
+import { runJob } from '../../../operations/workers/pool/run-job.ts';
+import { Stop, type StopReason } from '../../../operations/workers/pool/stop.ts';
+import { formatTimeline } from '../../../report/counterexample/format-timeline.ts';
+import { notationOf } from '../../../report/counterexample/notation.ts';
+import { plainPainter } from '../../../report/painter.ts';
+import type { FileWindow } from '../../../report/processes/file-windows.ts';
+import type { Inspection } from '../../../report/results/inspection.ts';
+import { exploreJobs } from '../../explore/node/jobs.ts';
 
 /** Options of `replay`. */
 export interface ReplayOptions extends SeedChoice {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { conditions } from '../../../../src/core/checkers/conditions/registry.js';
-import { MalformedHistory } from '../../../../src/core/checkers/linearizability/index.js';
-import type { Json } from '../../../../src/core/models/model.js';
-import { modelNamed, models } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { draws, type GeneratorOptions, generateHistory, type Random, randomOf } from '../linearizability/generate.js';
-import { history, oneByOne } from './text.js';
+import { conditions } from '../../../../src/core/checkers/conditions/registry.ts';
+import { MalformedHistory } from '../../../../src/core/checkers/linearizability/index.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
+import { modelNamed, models } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { draws, type GeneratorOptions, generateHistory, type Random, randomOf } from '../linearizability/generate.ts';
+import { history, oneByOne } from './text.ts';
 
 const named = (name: string) => conditions.find((condition) => condition.name === name)!;
 const judge = (name: string, model: string, events: readonly HistoryEvent[]) =>

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Condition } from '../../../../src/core/checkers/conditions/condition.js';
-import { echoes } from '../../../../src/core/checkers/conditions/echoes.js';
-import { kafkaOffsets } from '../../../../src/core/checkers/conditions/kafka-offsets.js';
-import { uniqueIds } from '../../../../src/core/checkers/conditions/unique-ids.js';
-import { history } from './text.js';
+import type { Condition } from '../../../../src/core/checkers/conditions/condition.ts';
+import { echoes } from '../../../../src/core/checkers/conditions/echoes.ts';
+import { kafkaOffsets } from '../../../../src/core/checkers/conditions/kafka-offsets.ts';
+import { uniqueIds } from '../../../../src/core/checkers/conditions/unique-ids.ts';
+import { history } from './text.ts';
 
 const judge = (condition: Condition, text: string) => condition.judge(history(text), condition.model!, {});
 

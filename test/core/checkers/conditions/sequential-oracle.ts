@@ -1,6 +1,6 @@
-import type { Json, Model } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { explains, type OracleOperation, operationsOf } from '../linearizability/oracle.js';
+import type { Json, Model } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { explains, type OracleOperation, operationsOf } from '../linearizability/oracle.ts';
 
 type Program = readonly OracleOperation[];
 

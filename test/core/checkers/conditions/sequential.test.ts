@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../../src/core/checkers/check-history.js';
-import { sequential } from '../../../../src/core/checkers/conditions/sequential.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { draws, generateHistory, randomOf } from '../linearizability/generate.js';
-import { mutations } from '../linearizability/mutate.js';
-import { sequentialOracle } from './sequential-oracle.js';
-import { history } from './text.js';
+import { checkHistory } from '../../../../src/core/checkers/check-history.ts';
+import { sequential } from '../../../../src/core/checkers/conditions/sequential.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { draws, generateHistory, randomOf } from '../linearizability/generate.ts';
+import { mutations } from '../linearizability/mutate.ts';
+import { sequentialOracle } from './sequential-oracle.ts';
+import { history } from './text.ts';
 
 describe.each(['register', 'kv', 'queue', 'counter', 'lock', 'set'])('%s histories', (name) => {
   it('get the same verdict as a brute-force search', { timeout: 60_000 }, () => {

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 const types = { '(': 'invoke', ')': 'ok', '!': 'fail', '?': 'info' } as const;
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { AppliedOrderProof } from '../../../../src/core/checkers/linearizability/applied-order.js';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { models } from '../../../../src/core/models/registry.js';
-import { type HistoryEvent, SEQUENCES } from '../../../../src/core/workloads/history.js';
-import { history as eventsOf } from '../conditions/text.js';
-import { draws, generateHistory, type Random, randomOf } from './generate.js';
-import { mutations } from './mutate.js';
+import { AppliedOrderProof } from '../../../../src/core/checkers/linearizability/applied-order.ts';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { models } from '../../../../src/core/models/registry.ts';
+import { type HistoryEvent, SEQUENCES } from '../../../../src/core/workloads/history.ts';
+import { history as eventsOf } from '../conditions/text.ts';
+import { draws, generateHistory, type Random, randomOf } from './generate.ts';
+import { mutations } from './mutate.ts';
 
 /** Picks a random point within each operation's interval and returns the operations in that order. */
 function someOrder(history: readonly HistoryEvent[], random: Random, omits = (_f: string) => false): number[] {

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import {
   checkLinearizability,
   type LinearizabilityOptions,
-} from '../../../../src/core/checkers/linearizability/index.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import { history } from '../conditions/text.js';
-import { concurrently, repeated, verdictsOfSearches } from './each-search.js';
-import { expectExplained } from './witness.js';
+} from '../../../../src/core/checkers/linearizability/index.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import { history } from '../conditions/text.ts';
+import { concurrently, repeated, verdictsOfSearches } from './each-search.ts';
+import { expectExplained } from './witness.ts';
 
 const register = modelNamed('register')!;
 const counter = modelNamed('counter')!;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability, MalformedHistory } from '../../../../src/core/checkers/linearizability/index.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import { checkLinearizability, MalformedHistory } from '../../../../src/core/checkers/linearizability/index.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 const register = modelNamed('register')!;
 const types = { '(': 'invoke', ')': 'ok', '!': 'fail', '?': 'info' } as const;

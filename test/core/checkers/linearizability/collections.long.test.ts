@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 const members = Array.from({ length: 3_000 }, (_, value) => value);
 

@@ -1,11 +1,11 @@
 // Compares the counterexamples of small histories, whose values repeat, with a brute-force checker.
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { sized } from '../../../size.js';
-import { generateHistory, pick, type Random, randomOf } from './generate.js';
-import { operationsOf, oracle } from './oracle.js';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { sized } from '../../../size.ts';
+import { generateHistory, pick, type Random, randomOf } from './generate.ts';
+import { operationsOf, oracle } from './oracle.ts';
 
 const HISTORIES = sized(2000, 100_000);
 /** In this rare history, a compare-and-set overlaps a write of the stale value, and depends on an earlier write. */

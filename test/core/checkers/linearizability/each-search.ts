@@ -1,13 +1,13 @@
-import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.js';
-import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.js';
-import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.js';
-import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.js';
-import type { Search, SearchVerdict } from '../../../../src/core/checkers/linearizability/search/search.js';
-import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { history } from '../conditions/text.js';
-import { expectExplained } from './witness.js';
+import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.ts';
+import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.ts';
+import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.ts';
+import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.ts';
+import type { Search, SearchVerdict } from '../../../../src/core/checkers/linearizability/search/search.ts';
+import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { history } from '../conditions/text.ts';
+import { expectExplained } from './witness.ts';
 
 const BUDGET = 200_000;
 

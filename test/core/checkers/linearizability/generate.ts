@@ -1,5 +1,5 @@
-import type { Json, Model, Operation } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { Json, Model, Operation } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 export type Random = () => number;
 

@@ -1,6 +1,6 @@
-import type { Json } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { pick, type Random } from './generate.js';
+import type { Json } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { pick, type Random } from './generate.ts';
 
 /** Changes a history as a faulty system would. The result may still be linearizable. */
 export type Mutation = (history: readonly HistoryEvent[], random: Random) => HistoryEvent[];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { PairNumbers } from '../../../../src/core/checkers/linearizability/collections/pair-numbers.js';
-import { ValueNumbers } from '../../../../src/core/checkers/linearizability/value-numbers.js';
-import type { Json } from '../../../../src/core/models/model.js';
+import { PairNumbers } from '../../../../src/core/checkers/linearizability/collections/pair-numbers.ts';
+import { ValueNumbers } from '../../../../src/core/checkers/linearizability/value-numbers.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
 
 it('two values get the same 32-bit number only if they are equal', () => {
   const primitives = [null, true, false, '', '1', 'ab', 0, 1, -1, 0.5, 1.5, 2 ** 30 - 1, 2 ** 30, -(2 ** 31)];

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
-import { type ObjectHistory, prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.js';
-import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.js';
-import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.js';
-import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.js';
-import type { Search } from '../../../../src/core/checkers/linearizability/search/search.js';
-import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { models } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { sized } from '../../../size.js';
-import { draws, generateHistory, randomOf } from './generate.js';
-import { mutations } from './mutate.js';
-import { firstUnexplained, oracle, sorted, statesBefore } from './oracle.js';
-import { expectExplained } from './witness.js';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
+import { type ObjectHistory, prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.ts';
+import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.ts';
+import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.ts';
+import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.ts';
+import type { Search } from '../../../../src/core/checkers/linearizability/search/search.ts';
+import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { models } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { sized } from '../../../size.ts';
+import { draws, generateHistory, randomOf } from './generate.ts';
+import { mutations } from './mutate.ts';
+import { firstUnexplained, oracle, sorted, statesBefore } from './oracle.ts';
+import { expectExplained } from './witness.ts';
 
 /** The number of histories per model. */
 const HISTORIES = sized(700, 100_000);

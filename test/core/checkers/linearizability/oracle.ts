@@ -1,5 +1,5 @@
-import type { Json, Model } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { Json, Model } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 export interface OracleOperation {
   readonly call: HistoryEvent;

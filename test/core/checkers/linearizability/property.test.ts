@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { linearizable } from '../../../../src/core/checkers/linearizable.js';
-import type { PropertyContext } from '../../../../src/core/checkers/property.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import { HistoryRecorder } from '../../../../src/core/workloads/history-recorder.js';
-import { history } from '../conditions/text.js';
-import { FakeWorld, Trial } from '../fake-world.js';
+import { linearizable } from '../../../../src/core/checkers/linearizable.ts';
+import type { PropertyContext } from '../../../../src/core/checkers/property.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import { HistoryRecorder } from '../../../../src/core/workloads/history-recorder.ts';
+import { history } from '../conditions/text.ts';
+import { FakeWorld, Trial } from '../fake-world.ts';
 
 const FEEDS = { invoke: 'onInvoke', ok: 'onOk', fail: 'onFail', info: 'onInfo' };
 const [C1, C2] = [3, 4];

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { type Balances, bank } from '../../../../src/core/models/bank.js';
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
+import { type Balances, bank } from '../../../../src/core/models/bank.ts';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
 
 class Teller extends Node<Reply, { readonly forgets: boolean }> {
   private balances: Balances = bank.initial;

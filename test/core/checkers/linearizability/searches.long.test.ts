@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
-import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.js';
-import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.js';
-import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.js';
-import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.js';
-import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { modelNamed, models } from '../../../../src/core/models/registry.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { sized } from '../../../size.js';
-import { draws, type GeneratorOptions, generateHistory, pick, randomOf } from './generate.js';
-import { mutations } from './mutate.js';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
+import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.ts';
+import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.ts';
+import { Frontier } from '../../../../src/core/checkers/linearizability/search/frontier.ts';
+import { Refinement } from '../../../../src/core/checkers/linearizability/search/refinement.ts';
+import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { modelNamed, models } from '../../../../src/core/models/registry.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { sized } from '../../../size.ts';
+import { draws, type GeneratorOptions, generateHistory, pick, randomOf } from './generate.ts';
+import { mutations } from './mutate.ts';
 
 const register = modelNamed('register')!;
 const timeout = 30_000;

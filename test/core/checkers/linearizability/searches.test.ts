@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.js';
-import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.js';
-import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import { history } from '../conditions/text.js';
-import { concurrently, crowded, repeated, verdictsOfSearches } from './each-search.js';
-import { storiesByModel } from './stories.js';
+import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.ts';
+import { DepthFirst } from '../../../../src/core/checkers/linearizability/search/depth-first.ts';
+import { Transitions } from '../../../../src/core/checkers/linearizability/transitions.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import { history } from '../conditions/text.ts';
+import { concurrently, crowded, repeated, verdictsOfSearches } from './each-search.ts';
+import { storiesByModel } from './stories.ts';
 
 describe.each(Object.entries(storiesByModel))('in every search of a %s', (name, stories) => {
   const verdictsOf = (text: string) => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.js';
+import { checkLinearizability } from '../../../../src/core/checkers/linearizability/index.ts';
 import {
   type Attempt,
   confirmedSearch,
-} from '../../../../src/core/checkers/linearizability/user-models/confirmed-search.js';
-import { exactHash } from '../../../../src/core/checkers/linearizability/user-models/exact-hash.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { erased, modelNamed } from '../../../../src/core/models/registry.js';
-import { history, oneByOne } from '../conditions/text.js';
+} from '../../../../src/core/checkers/linearizability/user-models/confirmed-search.ts';
+import { exactHash } from '../../../../src/core/checkers/linearizability/user-models/exact-hash.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { erased, modelNamed } from '../../../../src/core/models/registry.ts';
+import { history, oneByOne } from '../conditions/text.ts';
 
 /** A user's counter, which keeps its count in an object and copies it even for a read. */
 function counter(outcome: object = { ok: true }): Model {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, expect, it } from 'vitest';
-import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.js';
-import { ILLEGAL, Transitions } from '../../../../src/core/checkers/linearizability/transitions.js';
-import type { Json, Model } from '../../../../src/core/models/model.js';
-import { modelNamed } from '../../../../src/core/models/registry.js';
-import { history, oneByOne } from '../conditions/text.js';
+import { prepareHistory } from '../../../../src/core/checkers/linearizability/object-history.ts';
+import { ILLEGAL, Transitions } from '../../../../src/core/checkers/linearizability/transitions.ts';
+import type { Json, Model } from '../../../../src/core/models/model.ts';
+import { modelNamed } from '../../../../src/core/models/registry.ts';
+import { history, oneByOne } from '../conditions/text.ts';
 
 /** Enough to make the tables grow. */
 const STATES = 70;

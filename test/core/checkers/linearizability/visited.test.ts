@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Visited } from '../../../../src/core/checkers/linearizability/search/visited.js';
+import { Visited } from '../../../../src/core/checkers/linearizability/search/visited.ts';
 
 /** Adds configurations of which none dominates another, and returns the steps that they cost. */
 function costOf(count: number): { readonly steps: number; readonly stepsAfterwards: number } {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Model } from '../../../../src/core/models/model.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { Model } from '../../../../src/core/models/model.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 /** Replays an order and checks that it matches the model's results and respects real-time order. */
 export function expectExplained(history: readonly HistoryEvent[], model: Model, order: readonly number[]): void {

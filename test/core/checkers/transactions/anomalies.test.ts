@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { checkLevel } from '../../../../src/core/checkers/transactions/check-level.js';
-import type { AnomalyName, Level, TransactionModel } from '../../../../src/core/checkers/transactions/index.js';
-import { sessionLevels } from '../../../../src/core/checkers/transactions/levels.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { judge } from './judge.js';
-import { historyOf, overlapping } from './notation.js';
+import { checkLevel } from '../../../../src/core/checkers/transactions/check-level.ts';
+import type { AnomalyName, Level, TransactionModel } from '../../../../src/core/checkers/transactions/index.ts';
+import { sessionLevels } from '../../../../src/core/checkers/transactions/levels.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { judge } from './judge.ts';
+import { historyOf, overlapping } from './notation.ts';
 
 /** A history built from an anomaly's definition, and the strongest level that it does not violate. */
 type Example = readonly [name: AnomalyName, strongest: Level | null, history: readonly HistoryEvent[], why?: string];

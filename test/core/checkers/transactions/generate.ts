@@ -1,5 +1,5 @@
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { pick, type Random } from '../linearizability/generate.js';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { pick, type Random } from '../linearizability/generate.ts';
 
 export type Step = [f: string, key: string, value: unknown];
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { cyclicComponents } from '../../../../src/core/checkers/transactions/components.js';
-import { CycleSearch } from '../../../../src/core/checkers/transactions/cycles.js';
-import { DependencyGraph } from '../../../../src/core/checkers/transactions/dependency-graph.js';
-import { type Digraph, RW, WR, WW } from '../../../../src/core/checkers/transactions/digraph.js';
-import { pick, randomOf } from '../linearizability/generate.js';
+import { cyclicComponents } from '../../../../src/core/checkers/transactions/components.ts';
+import { CycleSearch } from '../../../../src/core/checkers/transactions/cycles.ts';
+import { DependencyGraph } from '../../../../src/core/checkers/transactions/dependency-graph.ts';
+import { type Digraph, RW, WR, WW } from '../../../../src/core/checkers/transactions/digraph.ts';
+import { pick, randomOf } from '../linearizability/generate.ts';
 
 /** Returns a transaction's successors, following auxiliary nodes. */
 function successorsOf(graph: Digraph, transaction: number): ReadonlySet<number> {

@@ -1,6 +1,6 @@
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { pick, type Random } from '../linearizability/generate.js';
-import type { Step } from './generate.js';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { pick, type Random } from '../linearizability/generate.ts';
+import type { Step } from './generate.ts';
 
 /** A transaction of a list-append history and its position. */
 interface Placed {

@@ -1,10 +1,10 @@
-import type { CheckingOptions } from '../../../../src/core/checkers/transactions/check.js';
+import type { CheckingOptions } from '../../../../src/core/checkers/transactions/check.ts';
 import {
   checkTransactions,
   TransactionLog,
   type TransactionModel,
-} from '../../../../src/core/checkers/transactions/index.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+} from '../../../../src/core/checkers/transactions/index.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 /** Checks a history whose events are on consecutive lines starting at 1. */
 export function judge(history: readonly HistoryEvent[], model: TransactionModel, options: CheckingOptions = {}) {

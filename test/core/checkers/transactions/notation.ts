@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 /**
  * Parses a history with one `process type steps` event per line. Steps are separated by commas, and a completion

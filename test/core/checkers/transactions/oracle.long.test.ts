@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Level, TransactionModel } from '../../../../src/core/checkers/transactions/index.js';
-import { refutes, type SessionLevel } from '../../../../src/core/checkers/transactions/levels.js';
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
-import { sized } from '../../../size.js';
-import { pick, type Random, randomOf } from '../linearizability/generate.js';
-import { changeRead, type Isolation, type Step, Store } from './generate.js';
-import { judge } from './judge.js';
-import { isSerializable, isSnapshotIsolated } from './oracle.js';
+import type { Level, TransactionModel } from '../../../../src/core/checkers/transactions/index.ts';
+import { refutes, type SessionLevel } from '../../../../src/core/checkers/transactions/levels.ts';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
+import { sized } from '../../../size.ts';
+import { pick, type Random, randomOf } from '../linearizability/generate.ts';
+import { changeRead, type Isolation, type Step, Store } from './generate.ts';
+import { judge } from './judge.ts';
+import { isSerializable, isSnapshotIsolated } from './oracle.ts';
 
 const HISTORIES = sized(600, 100_000);
 const timeout = 30_000 + 10 * HISTORIES;

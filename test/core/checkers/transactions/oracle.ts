@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../../src/core/workloads/history.js';
+import type { HistoryEvent } from '../../../../src/core/workloads/history.ts';
 
 /** A transaction step: its function, its key, and the value written or read (undefined if unknown). */
 type Step = readonly [f: string, key: string, value: unknown];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Level } from '../../../../src/core/checkers/transactions/index.js';
-import { randomOf } from '../linearizability/generate.js';
-import { Store } from './generate.js';
-import { abortedRead, droppedWrite, type Injection, staleRead, swappedCommits, swappedInOneList } from './inject.js';
-import { judge } from './judge.js';
+import type { Level } from '../../../../src/core/checkers/transactions/index.ts';
+import { randomOf } from '../linearizability/generate.ts';
+import { Store } from './generate.ts';
+import { abortedRead, droppedWrite, type Injection, staleRead, swappedCommits, swappedInOneList } from './inject.ts';
+import { judge } from './judge.ts';
 
 const SEEDS = 20;
 

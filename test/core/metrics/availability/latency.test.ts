@@ -1,12 +1,12 @@
 // The expected values are calculated by hand from the rules of docs/reference/metrics.md.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { dividedLatencies, latencyPartsOf } from '../../../../src/core/metrics/availability/latency-parts.js';
-import { rangeOf, timedOperationsOf } from '../../../../src/core/metrics/availability/operation-latency.js';
-import type { MeasuredRun } from '../../../../src/core/metrics/metric.js';
-import { decodeSubset, encodeSubset } from '../../../../src/core/metrics/statistics/subset-counts.js';
-import { registerWorkload } from '../../../../src/core/workloads/register.js';
-import { fault, runOf } from './measured.js';
+import { dividedLatencies, latencyPartsOf } from '../../../../src/core/metrics/availability/latency-parts.ts';
+import { rangeOf, timedOperationsOf } from '../../../../src/core/metrics/availability/operation-latency.ts';
+import type { MeasuredRun } from '../../../../src/core/metrics/metric.ts';
+import { decodeSubset, encodeSubset } from '../../../../src/core/metrics/statistics/subset-counts.ts';
+import { registerWorkload } from '../../../../src/core/workloads/register.ts';
+import { fault, runOf } from './measured.ts';
 
 const latencies = (operations: string) => timedOperationsOf(runOf(operations)).map(({ latencyUs }) => latencyUs);
 

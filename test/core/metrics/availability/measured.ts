@@ -1,9 +1,9 @@
-import { Service } from '../../../../src/core/metrics/availability/service.js';
-import type { MeasuredEpisode } from '../../../../src/core/metrics/measured-episode.js';
-import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../../src/core/metrics/metric.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import type { ClientOperation } from '../../../../src/core/workloads/history-recorder.js';
-import { episode, measuredRun, operation } from '../runs.js';
+import { Service } from '../../../../src/core/metrics/availability/service.ts';
+import type { MeasuredEpisode } from '../../../../src/core/metrics/measured-episode.ts';
+import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../../src/core/metrics/metric.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import type { ClientOperation } from '../../../../src/core/workloads/history-recorder.ts';
+import { episode, measuredRun, operation } from '../runs.ts';
 
 /** Parses operations such as `10-20, 30-40 fail read c2, 50-`. The default is a successful write by c1. */
 export function operationsOf(text: string): ClientOperation[] {

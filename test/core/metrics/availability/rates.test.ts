@@ -1,12 +1,12 @@
 // The expected values are calculated by hand from the rules of docs/reference/metrics.md.
 import { describe, expect, it } from 'vitest';
-import { availability } from '../../../../src/core/metrics/availability/availability.js';
-import { settlePhaseOmission } from '../../../../src/core/metrics/availability/fault-phase.js';
-import { faultRateMetrics, faultRateSamples } from '../../../../src/core/metrics/availability/fault-rates.js';
-import { goodputRecovery } from '../../../../src/core/metrics/availability/goodput-recovery.js';
-import type { MeasuredRun } from '../../../../src/core/metrics/metric.js';
-import { operation } from '../runs.js';
-import { fault, runOf, samplesOf } from './measured.js';
+import { availability } from '../../../../src/core/metrics/availability/availability.ts';
+import { settlePhaseOmission } from '../../../../src/core/metrics/availability/fault-phase.ts';
+import { faultRateMetrics, faultRateSamples } from '../../../../src/core/metrics/availability/fault-rates.ts';
+import { goodputRecovery } from '../../../../src/core/metrics/availability/goodput-recovery.ts';
+import type { MeasuredRun } from '../../../../src/core/metrics/metric.ts';
+import { operation } from '../runs.ts';
+import { fault, runOf, samplesOf } from './measured.ts';
 
 const transactional = { transactions: {} };
 const perSecond = (count: number, lengthUs: number) => expect.closeTo((count * 1e6) / lengthUs);

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { catchUp } from '../../../../src/core/metrics/availability/catch-up.js';
-import { lostWrites } from '../../../../src/core/metrics/availability/lost-writes.js';
-import { recovery } from '../../../../src/core/metrics/availability/outage-metrics.js';
-import type { MeasuredEpisode } from '../../../../src/core/metrics/measured-episode.js';
-import type { Meter, MetricsContext } from '../../../../src/core/metrics/metric.js';
-import { withPlugin } from '../../../../src/core/plugin/capabilities-of.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Listener } from '../../../../src/core/sim/listening/listener.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import type { ClientOperation } from '../../../../src/core/workloads/history-recorder.js';
-import type { AppliedIndexes } from '../../../../src/core/workloads/reported/applied-indexes.js';
-import { SERVERS } from '../../../../src/programs/shared/capabilities.js';
-import { operation } from '../runs.js';
-import { fault, runOf, samplesOf } from './measured.js';
+import { catchUp } from '../../../../src/core/metrics/availability/catch-up.ts';
+import { lostWrites } from '../../../../src/core/metrics/availability/lost-writes.ts';
+import { recovery } from '../../../../src/core/metrics/availability/outage-metrics.ts';
+import type { MeasuredEpisode } from '../../../../src/core/metrics/measured-episode.ts';
+import type { Meter, MetricsContext } from '../../../../src/core/metrics/metric.ts';
+import { withPlugin } from '../../../../src/core/plugin/capabilities-of.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Listener } from '../../../../src/core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import type { ClientOperation } from '../../../../src/core/workloads/history-recorder.ts';
+import type { AppliedIndexes } from '../../../../src/core/workloads/reported/applied-indexes.ts';
+import { SERVERS } from '../../../../src/programs/shared/capabilities.ts';
+import { operation } from '../runs.ts';
+import { fault, runOf, samplesOf } from './measured.ts';
 
 const [a, b] = [0 as NodeId, 1 as NodeId];
 

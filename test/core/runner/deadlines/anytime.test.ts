@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, eventually, faults } from './checked.js';
+import { checked, eventually, faults } from './checked.ts';
 
 const outageOf = (length: string) =>
   checked([

@@ -1,4 +1,4 @@
-import { swept } from '../../../report/swept.js';
+import { swept } from '../../../report/swept.ts';
 
 /** Sweeps a scenario, and picks out its first liveness check and its diagnostics of one kind. */
 export function checked(lines: readonly string[], seeds: readonly number[] = [1]) {

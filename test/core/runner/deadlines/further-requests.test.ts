@@ -1,14 +1,14 @@
 // The deadline of `progress` covers every request in its window. The rule is in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
-import type { Request } from '../../../../src/core/models/client.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
-import { type Behaviour, damagedStore } from '../extra-time/damaged-store.js';
-import { scenarioOf, scenariosOf } from '../scenario-of.js';
-import { checked, eventually, faults, RAFT } from './checked.js';
+import type { Request } from '../../../../src/core/models/client.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { Raft } from '../../../../src/protocols/consensus/raft/raft.ts';
+import { type Behaviour, damagedStore } from '../extra-time/damaged-store.ts';
+import { scenarioOf, scenariosOf } from '../scenario-of.ts';
+import { checked, eventually, faults, RAFT } from './checked.ts';
 
 const AFTER_CRASH = eventually('{ progress: true, within: 1s, after: crash }');
 const CRASH = '{ at: 1s, crash: n1, for: 100ms }';

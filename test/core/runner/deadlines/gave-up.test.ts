@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checked, eventually, faults } from './checked.js';
+import { checked, eventually, faults } from './checked.ts';
 
 const raft = (clients: string, fault: string, seed: number, ...rest: readonly string[]) =>
   checked(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, eventually, faults } from './checked.js';
+import { checked, eventually, faults } from './checked.ts';
 
 function notesOf(within: string, ...entries: readonly string[]) {
   const { verdict, ofKind } = checked(

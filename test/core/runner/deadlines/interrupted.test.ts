@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checked, eventually, faults, RAFT } from './checked.js';
+import { checked, eventually, faults, RAFT } from './checked.ts';
 
 const OUTAGE = '{ at: 1s, crash: [n1, n2], for: 1500ms }';
 const SHORT_OUTAGE = '{ at: 1s, crash: [n1, n2], for: 100ms }';

@@ -1,12 +1,12 @@
 // A detector must stay right from its deadline until the next fault starts or ends.
 import { describe, expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.js';
-import { heartbeat } from '../../../../src/protocols/detection/heartbeat/index.js';
-import { scenarioOf } from '../scenario-of.js';
-import { eventually, faults } from './checked.js';
+import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.ts';
+import { heartbeat } from '../../../../src/protocols/detection/heartbeat/index.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { eventually, faults } from './checked.ts';
 
 const [N1, N2, N3] = [0, 1, 2] as [NodeId, NodeId, NodeId];
 const MISTAKE_US = 3_000_000;

@@ -1,10 +1,10 @@
 // The deadline of `some-decided` covers every proposal in its window. The rule is in docs/reference/liveness.md.
 import { expect, it } from 'vitest';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { outcomeOf } from '../extra-time/outcome.js';
-import { scenarioOf } from '../scenario-of.js';
-import { eventually, faults } from './checked.js';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { outcomeOf } from '../extra-time/outcome.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { eventually, faults } from './checked.ts';
 
 /** One node votes in one slot after the other. `delayMs` says how long the decision of a vote at a given time takes. */
 function voter(delayMs: (atMs: number) => number) {

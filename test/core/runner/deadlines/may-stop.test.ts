@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, faults, RAFT } from './checked.js';
+import { checked, faults, RAFT } from './checked.ts';
 
 function notesOf(outage: string, attempts: number) {
   const { verdict, ofKind } = checked([

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../src/core/checkers/liveness/monitor.js';
-import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { World } from '../../../../src/core/sim/world.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { scenarioOf } from '../scenario-of.js';
-import { eventually, faults } from './checked.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../src/core/checkers/liveness/monitor.ts';
+import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { World } from '../../../../src/core/sim/world.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { eventually, faults } from './checked.ts';
 
 const MET: WindowOutcome = { kind: 'met', tookUs: 1 };
 const LATE: WindowOutcome = { kind: 'late', nodes: [], message: 'it did not hold.' };

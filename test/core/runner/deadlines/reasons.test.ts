@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, eventually, faults, RAFT } from './checked.js';
+import { checked, eventually, faults, RAFT } from './checked.ts';
 
 const RARE_CLIENT = ['protocol: raft', 'nodes: 3', 'clients: { count: 1, rate: 1/s, retry: { attempts: 1 } }'];
 const HEARTBEAT = ['protocol: heartbeat'];

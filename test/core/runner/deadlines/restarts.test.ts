@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.js';
-import { heartbeat } from '../../../../src/protocols/detection/heartbeat/index.js';
-import { scenarioOf } from '../scenario-of.js';
-import { checked, eventually, faults } from './checked.js';
+import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.ts';
+import { heartbeat } from '../../../../src/protocols/detection/heartbeat/index.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { checked, eventually, faults } from './checked.ts';
 
 describe('a rollout', () => {
   it.each([

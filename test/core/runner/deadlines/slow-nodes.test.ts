@@ -1,10 +1,10 @@
 // A default deadline allows for the timeouts of single nodes. The rule is in docs/reference/liveness.md.
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
-import { scenariosOf } from '../scenario-of.js';
-import { faults } from './checked.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { Raft } from '../../../../src/protocols/consensus/raft/raft.ts';
+import { scenariosOf } from '../scenario-of.ts';
+import { faults } from './checked.ts';
 
 const LATE_CRASH = '{ at: 3900ms, crash: n1, for: forever }';
 const SLOW = '{ electionTimeout: 5s..10s }';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, eventually } from './checked.js';
+import { checked, eventually } from './checked.ts';
 
 const CRASHES = 'play 600ms, crash n1, crash n2, crash n3';
 const RECOVERY = 'play 500ms, restart n1, restart n2, restart n3, play 900ms';

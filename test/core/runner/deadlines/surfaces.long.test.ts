@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { directoryWith, splitbrain } from '../../../cli/binary.js';
+import { directoryWith, splitbrain } from '../../../cli/binary.ts';
 
 const scenarioWith = (outage: string) => `scenario: deadlines
 protocol: raft

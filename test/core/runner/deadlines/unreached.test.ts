@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checked, eventually, faults, RAFT } from './checked.js';
+import { checked, eventually, faults, RAFT } from './checked.ts';
 
 describe('a deadline after the end of the run', () => {
   const raft = (target: string, settle: string) =>

@@ -1,12 +1,12 @@
 // The calm phase, and the properties that only it decides. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { scenarioOf } from '../scenario-of.js';
-import { damagedStore } from './damaged-store.js';
-import { outcomeOf } from './outcome.js';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { damagedStore } from './damaged-store.ts';
+import { outcomeOf } from './outcome.ts';
 
 type Message = { readonly type: 'Ask' } | { readonly type: 'Yes' };
 

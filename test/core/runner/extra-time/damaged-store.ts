@@ -1,8 +1,8 @@
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import type { Json } from '../../../../src/core/models/model.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
 
 export interface Attempt {
   readonly f: string;

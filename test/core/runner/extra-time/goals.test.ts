@@ -1,8 +1,8 @@
 // Each goal of docs/reference/liveness.md has a lasting defect that fails, and a correct twin that passes.
 
 import { describe, expect, it } from 'vitest';
-import { replacing, type Untyped } from '../../../laws/verdicts/defects.js';
-import { builtIn, derived, sweepOf } from '../rules/one-seed.js';
+import { replacing, type Untyped } from '../../../laws/verdicts/defects.ts';
+import { builtIn, derived, sweepOf } from '../rules/one-seed.ts';
 
 /** Derives a protocol whose nodes ignore one handler from a given time. */
 function ignoring(name: string, handler: string, fromMs: number, applies = (_: Untyped) => true, changes = {}) {

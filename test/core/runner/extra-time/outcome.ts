@@ -1,6 +1,6 @@
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { resultOfSeed } from '../../../../src/core/runner/sweep/sweep.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { resultOfSeed } from '../../../../src/core/runner/sweep/sweep.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
 
 /** Runs one seed. `found` has the violated properties and the kinds of fact, and `text` has all their messages. */
 export function outcomeOf(scenario: Scenario) {

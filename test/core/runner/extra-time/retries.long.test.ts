@@ -1,9 +1,9 @@
 // The experiments that retry operations. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
-import { jsonReport } from '../../../../src/report/reporters/json.js';
-import { scenarioOf } from '../scenario-of.js';
-import { type Attempt, type Behaviour, damagedStore } from './damaged-store.js';
-import { outcomeOf } from './outcome.js';
+import { jsonReport } from '../../../../src/report/reporters/json.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { type Attempt, type Behaviour, damagedStore } from './damaged-store.ts';
+import { outcomeOf } from './outcome.ts';
 
 const RESTART = '{ at: 1s, restart: n1 }';
 const NO_DEADLINE = 'eventually: [{ progress: true, within: forever }]';

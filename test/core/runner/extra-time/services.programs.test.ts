@@ -1,10 +1,10 @@
 // The experiments on programs that have a restart policy, a new release or a start order.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { project, scenarioOf } from '../../../programs/async/simulate.js';
-import { isSupported } from '../../../programs/native/scenarios.js';
-import { outcomeOf } from './outcome.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { project, scenarioOf } from '../../../programs/async/simulate.ts';
+import { isSupported } from '../../../programs/native/scenarios.ts';
+import { outcomeOf } from './outcome.ts';
 
 function scenarioWith(run: object, nodes: object, faults: readonly object[] = []) {
   const fields = { protocol: { speaks: 'sockets', run }, nodes, run: { for: '1s', settle: '1s', tests: [] } };

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyContext } from '../../../../src/core/checkers/property.js';
-import { withPlugin } from '../../../../src/core/plugin/capabilities-of.js';
-import { runShifted, shiftedMetrics } from '../../../../src/core/runner/reruns/shift.js';
-import type { RunResult } from '../../../../src/core/runner/result.js';
-import { withoutPause } from '../../../../src/core/runner/turns.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
-import { EXTERNAL_PROGRAMS } from '../../../../src/programs/shared/capabilities.js';
-import { scenarioOf, scenariosOf } from '../scenario-of.js';
+import type { PropertyContext } from '../../../../src/core/checkers/property.ts';
+import { withPlugin } from '../../../../src/core/plugin/capabilities-of.ts';
+import { runShifted, shiftedMetrics } from '../../../../src/core/runner/reruns/shift.ts';
+import type { RunResult } from '../../../../src/core/runner/result.ts';
+import { withoutPause } from '../../../../src/core/runner/turns.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
+import { EXTERNAL_PROGRAMS } from '../../../../src/programs/shared/capabilities.ts';
+import { scenarioOf, scenariosOf } from '../scenario-of.ts';
 
 it.each<[string, object, object, string[], boolean]>([
   ['raft', {}, {}, [], false],

@@ -1,14 +1,14 @@
 // What a run finds although its scenario lists no property. Each defect has a correct twin that looks much like it.
 import { describe, expect, it } from 'vitest';
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import type { Json } from '../../../../src/core/models/model.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { scenarioOf } from '../scenario-of.js';
-import { type Behaviour, damagedStore } from './damaged-store.js';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { scenarioOf } from '../scenario-of.ts';
+import { type Behaviour, damagedStore } from './damaged-store.ts';
 
 const RESTART = 'run: { for: 2s }\nfaults: [{ at: 1s, crash: n1, for: 200ms }]';
 

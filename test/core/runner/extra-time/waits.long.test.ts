@@ -1,7 +1,7 @@
 // The experiments that only wait, on small async programs. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
-import { project, scenarioOf } from '../../../programs/async/simulate.js';
-import { outcomeOf } from './outcome.js';
+import { project, scenarioOf } from '../../../programs/async/simulate.ts';
+import { outcomeOf } from './outcome.ts';
 
 const SERVE = "node.http(() => new Response('ok'));";
 const RESTART = { at: '500ms', restart: 'server' };

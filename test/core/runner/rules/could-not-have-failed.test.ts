@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swept } from '../../../relations/systems.js';
+import { swept } from '../../../relations/systems.ts';
 
 const clients = { count: 2, rate: '20/s' };
 const reads = { clients: { ...clients, mix: { read: 1 } } };

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { HuntTally } from '../../../../src/tools/hunt/generate/tally.js';
-import { scenarioOf, scenariosOf } from '../scenario-of.js';
-import { shardsWith } from './shards.js';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { HuntTally } from '../../../../src/tools/hunt/generate/tally.ts';
+import { scenarioOf, scenariosOf } from '../scenario-of.ts';
+import { shardsWith } from './shards.ts';
 
 const FIELDS = 'clients: { count: 1 }\nrun: { for: 1s, settle: 1s, seed: 1 }\nexpect: { eventually: [] }';
 const DEAD = `${FIELDS}\nfaults: [{ at: 0s, crash: all, for: forever }]`;

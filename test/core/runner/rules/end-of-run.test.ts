@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ignores } from '../../../laws/verdicts/defects.js';
-import { builtIn, derived, sweepOf } from './one-seed.js';
+import { ignores } from '../../../laws/verdicts/defects.ts';
+import { builtIn, derived, sweepOf } from './one-seed.ts';
 
 /** A built-in protocol whose nodes ignore some events from a time on. */
 function deafFrom(name: string, fromMs: number, handlers: readonly string[]) {

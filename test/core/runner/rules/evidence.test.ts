@@ -1,20 +1,20 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isEmptyState, isSameState } from '../../../../src/core/checkers/liveness/same-state.js';
-import type { PropertyContext } from '../../../../src/core/checkers/property.js';
-import type { Request } from '../../../../src/core/models/client.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { withoutPause } from '../../../../src/core/runner/turns.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { Exploration } from '../../../../src/tools/explore/exploration.js';
-import { HuntTally } from '../../../../src/tools/hunt/generate/tally.js';
-import { sized } from '../../../size.js';
-import { Beating, beatingWith } from '../faulty-protocol.js';
-import { scenarioOf, scenariosOf } from '../scenario-of.js';
+import { isEmptyState, isSameState } from '../../../../src/core/checkers/liveness/same-state.ts';
+import type { PropertyContext } from '../../../../src/core/checkers/property.ts';
+import type { Request } from '../../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { withoutPause } from '../../../../src/core/runner/turns.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { Exploration } from '../../../../src/tools/explore/exploration.ts';
+import { HuntTally } from '../../../../src/tools/hunt/generate/tally.ts';
+import { sized } from '../../../size.ts';
+import { Beating, beatingWith } from '../faulty-protocol.ts';
+import { scenarioOf, scenariosOf } from '../scenario-of.ts';
 
 const SHORT = 'nodes: 2\nrun: { for: 450ms, settle: 0s }\nexplore: { crashes: 0, duplicates: 0, timers: 1 }';
 

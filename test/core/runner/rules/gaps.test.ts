@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import type { Simulation } from '../../../../src/core/sim/simulation.js';
-import { GapWatch } from '../../../../src/programs/checks/gaps.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import type { Simulation } from '../../../../src/core/sim/simulation.ts';
+import { GapWatch } from '../../../../src/programs/checks/gaps.ts';
 
 const servers = [0, 1, 2] as NodeId[];
 const [test, api, database] = servers as [NodeId, NodeId, NodeId];

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { reportDocument } from '../../../../src/report/reporters/json-report.js';
-import { compare } from '../../../../src/tools/compare/node/index.js';
-import { sized } from '../../../size.js';
-import { scenarioOf } from '../scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { reportDocument } from '../../../../src/report/reporters/json-report.ts';
+import { compare } from '../../../../src/tools/compare/node/index.ts';
+import { sized } from '../../../size.ts';
+import { scenarioOf } from '../scenario-of.ts';
 
 interface Report {
   readonly scenarios: readonly {

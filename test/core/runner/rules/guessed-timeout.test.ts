@@ -1,8 +1,8 @@
 // A user's detector need not mark its timeout. splitbrain then guesses it, and a guess may only warn.
 import { describe, expect, it } from 'vitest';
-import { defineProtocol, Node } from '../../../../src/api/index.js';
-import type { Untyped } from '../../../laws/verdicts/defects.js';
-import { builtIn, derived, sweepOf } from './one-seed.js';
+import { defineProtocol, Node } from '../../../../src/api/index.ts';
+import type { Untyped } from '../../../laws/verdicts/defects.ts';
+import { builtIn, derived, sweepOf } from './one-seed.ts';
 
 const ACCURACY = 'eventual-strong-accuracy';
 

@@ -1,7 +1,7 @@
 // A check that the scenario did not ask for must not blame a correct system, and must still find the nearest defect.
 import { describe, expect, it } from 'vitest';
-import type { Untyped } from '../../../laws/verdicts/defects.js';
-import { builtIn, derived, sweepOf } from './one-seed.js';
+import type { Untyped } from '../../../laws/verdicts/defects.ts';
+import { builtIn, derived, sweepOf } from './one-seed.ts';
 
 describe('a detector that must stay right after its deadline', () => {
   const COMPLETE = 'expect: { eventually: [{ strong-completeness: true, within: 500ms, after: crash }] }';

@@ -1,8 +1,8 @@
 // The rules of docs/reference/liveness.md for permanent faults, in the five main protocols.
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { ScenarioResult } from '../../../../src/core/runner/result.js';
-import { swept } from '../../../relations/systems.js';
+import type { ScenarioResult } from '../../../../src/core/runner/result.ts';
+import { swept } from '../../../relations/systems.ts';
 
 const clients = { count: 2, rate: '5/s' };
 

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { loadScenarios } from '../../../../src/core/scenario/index.js';
-import { mayStopLine } from '../../../../src/core/scenario/sections/may-stop.js';
-import { constant } from '../../../../src/core/sim/random/distributions.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
-import { scenariosOf } from '../scenario-of.js';
-import { shardsWith } from './shards.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { loadScenarios } from '../../../../src/core/scenario/index.ts';
+import { mayStopLine } from '../../../../src/core/scenario/sections/may-stop.ts';
+import { constant } from '../../../../src/core/sim/random/distributions.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
+import { scenariosOf } from '../scenario-of.ts';
+import { shardsWith } from './shards.ts';
 
 const LOSS = '{ at: 1s, crash: n2, for: forever }';
 const RESTART = '{ at: 1s, restart: n1 }';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, defineProtocol, loadScenarios, Node, runSeed, Sweep } from '../../../../src/api/index.js';
-import type { Untyped } from '../../../laws/verdicts/defects.js';
+import { defaultRegistry, defineProtocol, loadScenarios, Node, runSeed, Sweep } from '../../../../src/api/index.ts';
+import type { Untyped } from '../../../laws/verdicts/defects.ts';
 
 const SEEDS = 2;
 const UNUSED_TRIGGER = 'faults: [{ when: { mark: unreached }, crash: n1 }]';

@@ -1,18 +1,18 @@
 import { deserialize, serialize } from 'node:v8';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { PropertyContext } from '../../../../src/core/checkers/property.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import type { NodeClass, ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { copyOf } from '../../../../src/core/sim/copy.js';
-import { COPIES_BEFORE_GENERATING } from '../../../../src/core/sim/copy-plain.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { protocols } from '../../../../src/protocols/registry.js';
-import { sized } from '../../../size.js';
-import { Beating, beatingWith } from '../faulty-protocol.js';
-import { scenarioOf, scenariosOf } from '../scenario-of.js';
+import type { PropertyContext } from '../../../../src/core/checkers/property.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import type { NodeClass, ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { copyOf } from '../../../../src/core/sim/copy.ts';
+import { COPIES_BEFORE_GENERATING } from '../../../../src/core/sim/copy-plain.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { protocols } from '../../../../src/protocols/registry.ts';
+import { sized } from '../../../size.ts';
+import { Beating, beatingWith } from '../faulty-protocol.ts';
+import { scenarioOf, scenariosOf } from '../scenario-of.ts';
 
 interface Value {
   readonly list: number[];

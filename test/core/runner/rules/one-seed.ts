@@ -6,8 +6,8 @@ import {
   protocols,
   runSeed,
   Sweep,
-} from '../../../../src/api/index.js';
-import type { Untyped } from '../../../laws/verdicts/defects.js';
+} from '../../../../src/api/index.ts';
+import type { Untyped } from '../../../laws/verdicts/defects.ts';
 
 export const builtIn = (name: string): Untyped => protocols.find((each) => each.name === name)!;
 

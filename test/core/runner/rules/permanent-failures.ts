@@ -1,9 +1,9 @@
 // Breaks a built-in protocol for good, by making its nodes ignore some events.
-import type { Request } from '../../../../src/core/models/client.js';
-import type { NodeClass } from '../../../../src/core/protocol/definition.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
+import type { Request } from '../../../../src/core/models/client.ts';
+import type { NodeClass } from '../../../../src/core/protocol/definition.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
 
-import { callbackNames } from '../../../../src/core/sim/listening/listener-index.js';
+import { callbackNames } from '../../../../src/core/sim/listening/listener-index.ts';
 
 const FIRST_INCARNATION = 1;
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Draws } from '../../../../src/core/sim/random/draws.js';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
-import { severityOf } from '../../../../src/core/verdicts/table.js';
-import { sized } from '../../../size.js';
-import { scenariosOf } from '../scenario-of.js';
-import { type Failure, withFailure } from './permanent-failures.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Draws } from '../../../../src/core/sim/random/draws.ts';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
+import { severityOf } from '../../../../src/core/verdicts/table.ts';
+import { sized } from '../../../size.ts';
+import { scenariosOf } from '../scenario-of.ts';
+import { type Failure, withFailure } from './permanent-failures.ts';
 
 const SERVING = ['key', 'type', 'node', 'everything'] as const;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { allKinds } from '../../../../src/core/runner/diagnostics/registry.js';
-import { WAIVERS } from '../../../../src/core/verdicts/table.js';
+import { allKinds } from '../../../../src/core/runner/diagnostics/registry.ts';
+import { WAIVERS } from '../../../../src/core/verdicts/table.ts';
 
 const OF_HUNTS = ['hardly-served', 'faults-omitted', 'expectation-omitted', 'intended-in-probe', 'known-points'];
 const OF_COMPARISONS = [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import type { Json } from '../../../../src/core/models/model.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { scenariosOf } from '../scenario-of.js';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { scenariosOf } from '../scenario-of.ts';
 
 interface Gossip {
   readonly type: 'Gossip';

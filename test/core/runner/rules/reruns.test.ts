@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { withoutPause } from '../../../../src/core/runner/turns.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { planReruns } from '../../../../src/operations/workers/jobs/seeds/rerun-plan.js';
-import { withReruns } from '../../../../src/operations/workers/jobs/seeds/reruns.js';
-import { runOne } from '../../../../src/operations/workers/jobs/seeds/run-one.js';
-import { eachSeed, type Shard, selectSeeds } from '../../../../src/operations/workers/jobs/seeds/seeds.js';
-import { scenarioOf } from '../scenario-of.js';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { withoutPause } from '../../../../src/core/runner/turns.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { planReruns } from '../../../../src/operations/workers/jobs/seeds/rerun-plan.ts';
+import { withReruns } from '../../../../src/operations/workers/jobs/seeds/reruns.ts';
+import { runOne } from '../../../../src/operations/workers/jobs/seeds/run-one.ts';
+import { eachSeed, type Shard, selectSeeds } from '../../../../src/operations/workers/jobs/seeds/seeds.ts';
+import { scenarioOf } from '../scenario-of.ts';
 
 let starts = 0;
 

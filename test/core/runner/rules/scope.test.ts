@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { scopeOf } from '../../../../src/core/runner/verdict/scope.js';
-import { scenariosOf } from '../scenario-of.js';
+import { scopeOf } from '../../../../src/core/runner/verdict/scope.ts';
+import { scenariosOf } from '../scenario-of.ts';
 
 it.each([
   ['a-shrunk', 1, 'regression'],

@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { SCENARIO_FIELDS } from '../../../../src/core/scenario/fields/table.js';
-import { loadScenarios } from '../../../../src/core/scenario/index.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
-import { HistoryReader } from '../../../../src/tools/check/readers/reader.js';
-import { BaseScenario } from '../../../../src/tools/hunt/generate/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../../src/tools/hunt/generate/profile.js';
-import { ScenarioGenerator } from '../../../../src/tools/hunt/generate/scenario-generator.js';
-import { sized } from '../../../size.js';
-import { Beating, beatingWith } from '../faulty-protocol.js';
+import type { SCENARIO_FIELDS } from '../../../../src/core/scenario/fields/table.ts';
+import { loadScenarios } from '../../../../src/core/scenario/index.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
+import { HistoryReader } from '../../../../src/tools/check/readers/reader.ts';
+import { BaseScenario } from '../../../../src/tools/hunt/generate/base-scenario.ts';
+import { DEFAULT_PROFILE } from '../../../../src/tools/hunt/generate/profile.ts';
+import { ScenarioGenerator } from '../../../../src/tools/hunt/generate/scenario-generator.ts';
+import { sized } from '../../../size.ts';
+import { Beating, beatingWith } from '../faulty-protocol.ts';
 
 const registry = defaultRegistry(beatingWith(Beating));
 

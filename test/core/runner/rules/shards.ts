@@ -1,8 +1,8 @@
-import type { Reply, Request, Result } from '../../../../src/core/models/client.js';
-import type { Json } from '../../../../src/core/models/model.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
+import type { Reply, Request, Result } from '../../../../src/core/models/client.ts';
+import type { Json } from '../../../../src/core/models/model.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
 
 /** Each key lives on one node. After a restart, a node may ignore a key or a type of operation. */
 class Shard extends Node<Reply, { readonly ignores: string; readonly until: number; readonly garbles: boolean }> {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Reply, Request } from '../../../../src/core/models/client.js';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { loadScenarios } from '../../../../src/core/scenario/index.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Node } from '../../../../src/core/sim/node.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
+import type { Reply, Request } from '../../../../src/core/models/client.ts';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { loadScenarios } from '../../../../src/core/scenario/index.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Node } from '../../../../src/core/sim/node.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
 
 /** Ignores the writes between two times, which are given in seconds. */
 class ReadOnly extends Node<Reply, { readonly from: number; readonly until: number }> {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type RunOptions, run } from '../../../../src/operations/run.js';
+import { type RunOptions, run } from '../../../../src/operations/run.ts';
 
 const heartbeat = {
   scenario: 'search',

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { inOrder, nextValue, type Tried } from '../../../../src/core/runner/threshold/search.js';
-import { parseSearchRange, settingText } from '../../../../src/core/scenario/fields/search-range.js';
-import type { Find } from '../../../../src/core/scenario/find.js';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
+import { inOrder, nextValue, type Tried } from '../../../../src/core/runner/threshold/search.ts';
+import { parseSearchRange, settingText } from '../../../../src/core/scenario/fields/search-range.ts';
+import type { Find } from '../../../../src/core/scenario/find.ts';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
 
 function rangeOf(text: string) {
   const parsed = parseSearchRange(text);

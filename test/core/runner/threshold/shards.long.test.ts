@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../../../cli/binary.js';
+import { splitbrain, temporaryDirectory } from '../../../cli/binary.ts';
 
 const SCENARIO = `scenario: search
 protocol: { use: heartbeat, shift: 1s }

@@ -1,15 +1,15 @@
 // Checks expectations against hand-made runs. The rules are in docs/scenarios/verdicts.md.
 
 import { describe, expect, it } from 'vitest';
-import { withPlugin } from '../../../../src/core/plugin/capabilities-of.js';
-import { NOT_SIMULATED } from '../../../../src/core/plugin/check-names.js';
-import { checkExpectations } from '../../../../src/core/runner/checks/expectations.js';
-import type { RunResult } from '../../../../src/core/runner/result.js';
-import { Evidence } from '../../../../src/core/runner/sweep/evidence.js';
-import type { Scenario } from '../../../../src/core/scenario/scenario.js';
-import type { Scope } from '../../../../src/core/verdicts/table.js';
-import { serverPlugin } from '../../../../src/programs/plugins/server.js';
-import { scenarioOf } from '../scenario-of.js';
+import { withPlugin } from '../../../../src/core/plugin/capabilities-of.ts';
+import { NOT_SIMULATED } from '../../../../src/core/plugin/check-names.ts';
+import { checkExpectations } from '../../../../src/core/runner/checks/expectations.ts';
+import type { RunResult } from '../../../../src/core/runner/result.ts';
+import { Evidence } from '../../../../src/core/runner/sweep/evidence.ts';
+import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
+import type { Scope } from '../../../../src/core/verdicts/table.ts';
+import { serverPlugin } from '../../../../src/programs/plugins/server.ts';
+import { scenarioOf } from '../scenario-of.ts';
 
 const base = scenarioOf('run: { for: 1s, settle: 2s, seeds: 1..2 }\nexpect: { always: [], eventually: [] }');
 const EMPTY_RUN = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { givesOnlyNote, isFailure, judge, type Result } from '../../../../src/core/runner/liveness/judge.js';
-import type { Obligation, ObligationEvidence, Stop } from '../../../../src/core/runner/liveness/obligation.js';
+import { givesOnlyNote, isFailure, judge, type Result } from '../../../../src/core/runner/liveness/judge.ts';
+import type { Obligation, ObligationEvidence, Stop } from '../../../../src/core/runner/liveness/obligation.ts';
 
 const promised: Obligation = { property: 'progress', source: 'promised', hasDeadline: true };
 const OBLIGATIONS = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { isKnown } from '../../../../src/core/runner/checks/findings.js';
-import { scenarioOf } from '../scenario-of.js';
+import { isKnown } from '../../../../src/core/runner/checks/findings.ts';
+import { scenarioOf } from '../scenario-of.ts';
 
 const loss = { property: 'nothing-lost', window: 'a kill at the removal of /log in compact (a.py:25)' };
 

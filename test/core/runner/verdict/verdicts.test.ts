@@ -1,11 +1,11 @@
 // The expected values are the rules of docs/reference/diagnostics.md.
 import { expect, it } from 'vitest';
-import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../../src/core/runner/result.js';
-import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../../src/core/runner/verdict/facts.js';
-import { isPart, scopeOf } from '../../../../src/core/runner/verdict/scope.js';
-import { explorationVerdict } from '../../../../src/core/verdicts/exploration.js';
-import * as verdicts from '../../../../src/core/verdicts/verdicts.js';
-import { scenarioOf } from '../scenario-of.js';
+import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../../src/core/runner/result.ts';
+import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../../src/core/runner/verdict/facts.ts';
+import { isPart, scopeOf } from '../../../../src/core/runner/verdict/scope.ts';
+import { explorationVerdict } from '../../../../src/core/verdicts/exploration.ts';
+import * as verdicts from '../../../../src/core/verdicts/verdicts.ts';
+import { scenarioOf } from '../scenario-of.ts';
 
 const diagnostic = (severity: Diagnostic['severity'], code = 'scenario') => ({ severity, code }) as Diagnostic;
 const expectation = (verdict: ExpectationResult['verdict']) => ({ verdict }) as ExpectationResult;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
 
 function diskWith(durable: readonly string[], unsynced: readonly string[] = []) {
   const disk = new NodeDisk(false);

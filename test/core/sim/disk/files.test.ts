@@ -1,11 +1,11 @@
 import { describe, expect, it, vi } from 'vitest';
-import { CopyingDisk } from '../../../../src/core/sim/disk/copying-disk.js';
-import { DiskFeeds } from '../../../../src/core/sim/disk/disk-feeds.js';
-import { DiskHealth, endErrors } from '../../../../src/core/sim/disk/disk-health.js';
-import type { Disk } from '../../../../src/core/sim/disk/disk-types.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { FeedTable } from '../../../../src/core/sim/listening/feed-table.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
+import { CopyingDisk } from '../../../../src/core/sim/disk/copying-disk.ts';
+import { DiskFeeds } from '../../../../src/core/sim/disk/disk-feeds.ts';
+import { DiskHealth, endErrors } from '../../../../src/core/sim/disk/disk-health.ts';
+import type { Disk } from '../../../../src/core/sim/disk/disk-types.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { FeedTable } from '../../../../src/core/sim/listening/feed-table.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
 
 function sync({ journal, synced }: NodeDisk): void {
   journal.startSync(synced);

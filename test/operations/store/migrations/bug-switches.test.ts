@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
-import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.js';
-import type { StoredScenario } from '../../../../src/operations/store/migrations/scenarios/step.js';
-import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
+import { loadScenarios } from '../../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
+import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.ts';
+import type { StoredScenario } from '../../../../src/operations/store/migrations/scenarios/step.ts';
+import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 
 const HEAD = 'scenario: a\nprotocol: raft\n';
 

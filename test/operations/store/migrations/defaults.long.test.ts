@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { version } from '../../../../src/core/base/version.js';
-import { root, splitbrain, temporaryDirectory } from '../../../cli/binary.js';
+import { version } from '../../../../src/core/base/version.ts';
+import { root, splitbrain, temporaryDirectory } from '../../../cli/binary.ts';
 
 const STORED = join(root, 'test/released/stored/1.4.6');
 const NAMES = readdirSync(join(STORED, 'regressions')).filter((name) => name.startsWith('default-'));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
-import { asStoredBy } from './as-stored.js';
+import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
+import { asStoredBy } from './as-stored.ts';
 
 const stored = (lines: string, protocol = 'raft') =>
   asStoredBy('1.4.6', `scenario: a\nprotocol: ${protocol}\n${lines}`);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { edited, fieldsOf, withDefault } from '../../../../src/operations/store/migrations/scenarios/fields.js';
+import { edited, fieldsOf, withDefault } from '../../../../src/operations/store/migrations/scenarios/fields.ts';
 
 const stored = (text: string) => ({ text, overrides: [] });
 const withBase = (text: string, base: string) => ({

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { migrate, type Step } from '../../../../src/operations/store/migrations/formats.js';
-import { migrateReport } from '../../../../src/operations/store/migrations/reports.js';
-import { schemaVersion } from '../../../../src/report/index.js';
-import { splitbrain, temporaryDirectory } from '../../../cli/binary.js';
+import { migrate, type Step } from '../../../../src/operations/store/migrations/formats.ts';
+import { migrateReport } from '../../../../src/operations/store/migrations/reports.ts';
+import { schemaVersion } from '../../../../src/report/index.ts';
+import { splitbrain, temporaryDirectory } from '../../../cli/binary.ts';
 
 /** A format with three versions. */
 const steps: readonly Step[] = [

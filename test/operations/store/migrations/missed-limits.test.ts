@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { afterText } from '../../../../src/core/scenario/sections/eventually.js';
-import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.js';
-import { migrateRegression } from '../../../../src/operations/store/migrations/regressions.js';
-import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { afterText } from '../../../../src/core/scenario/sections/eventually.ts';
+import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.ts';
+import { migrateRegression } from '../../../../src/operations/store/migrations/regressions.ts';
+import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 const CORRECT = 'scenario: a\nprotocol: raft\nfaults: [{ at: 1s, crash: n1 }]\n';
 const BUGGY = `${CORRECT}bug: vote-not-persisted\n`;

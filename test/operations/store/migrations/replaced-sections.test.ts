@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry } from '../../../../src/api/index.js';
-import { loadScenarios } from '../../../../src/core/scenario/load.js';
-import { documentOf } from '../../../../src/core/scenario/text/document.js';
-import { parseOverride } from '../../../../src/operations/load/parse-override.js';
-import { embeddedFiles } from '../../../../src/operations/store/migrations/scenarios/embedded-files.js';
-import { replacedSections } from '../../../../src/operations/store/migrations/scenarios/replaced-sections.js';
-import type { StoredScenario } from '../../../../src/operations/store/migrations/scenarios/step.js';
+import { defaultRegistry } from '../../../../src/api/index.ts';
+import { loadScenarios } from '../../../../src/core/scenario/load.ts';
+import { documentOf } from '../../../../src/core/scenario/text/document.ts';
+import { parseOverride } from '../../../../src/operations/load/parse-override.ts';
+import { embeddedFiles } from '../../../../src/operations/store/migrations/scenarios/embedded-files.ts';
+import { replacedSections } from '../../../../src/operations/store/migrations/scenarios/replaced-sections.ts';
+import type { StoredScenario } from '../../../../src/operations/store/migrations/scenarios/step.ts';
 
 const ORIGIN = { release: '1.4.6', protocol: null };
 const RAFT = 'scenario: a\nprotocol: raft\n';

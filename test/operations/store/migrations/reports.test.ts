@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFact } from '../../../../src/core/runner/run-result.js';
-import { severityOf } from '../../../../src/core/verdicts/table.js';
-import { migrateReport } from '../../../../src/operations/store/migrations/reports.js';
+import type { RunFact } from '../../../../src/core/runner/run-result.ts';
+import { severityOf } from '../../../../src/core/verdicts/table.ts';
+import { migrateReport } from '../../../../src/operations/store/migrations/reports.ts';
 
 function upgradeReport(report: object, inUse: readonly string[] = []) {
   const { schemaVersion: _, ...fields } = migrateReport({ schemaVersion: 1, ...report }, 'r.json', new Set(inUse));

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.js';
-import { loadScenarios } from '../../../../src/core/scenario/load.js';
-import { defaultRegistry } from '../../../../src/operations/default-registry.js';
-import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.js';
-import { releaseOfRegression } from '../../../../src/operations/store/migrations/regressions.js';
-import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { asStoredBy } from './as-stored.js';
+import type { ProtocolDefinition } from '../../../../src/core/protocol/definition.ts';
+import { loadScenarios } from '../../../../src/core/scenario/load.ts';
+import { defaultRegistry } from '../../../../src/operations/default-registry.ts';
+import { migrateArtifact } from '../../../../src/operations/store/migrations/artifacts.ts';
+import { releaseOfRegression } from '../../../../src/operations/store/migrations/regressions.ts';
+import { migrateScenario } from '../../../../src/operations/store/migrations/scenarios/steps.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { asStoredBy } from './as-stored.ts';
 
 function loaded(text: string) {
   const { scenarios, problems } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(), isStored: true });

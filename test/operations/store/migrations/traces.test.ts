@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { migrateTrace } from '../../../../src/operations/store/migrations/traces.js';
-import { Exchanges } from '../../../../src/report/processes/segments.js';
+import { migrateTrace } from '../../../../src/operations/store/migrations/traces.ts';
+import { Exchanges } from '../../../../src/report/processes/segments.ts';
 
 it('a trace without decoded messages shows an HTTP request once, although its segment arrives twice', () => {
   const message = { type: 'HttpRequest', $from: 1, $to: 2, $seq: 1, summary: 'GET /a', data: { $bytes: 'GET /a' } };

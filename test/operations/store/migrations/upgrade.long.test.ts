@@ -2,8 +2,8 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { version } from '../../../../src/core/base/version.js';
-import { root, splitbrain, temporaryDirectory } from '../../../cli/binary.js';
+import { version } from '../../../../src/core/base/version.ts';
+import { root, splitbrain, temporaryDirectory } from '../../../cli/binary.ts';
 
 const REGRESSION = 'regressions/zab-epoch-promised-twice-epochs-kept.yaml';
 const ORIGINAL = REGRESSION.replace('.yaml', '.original');

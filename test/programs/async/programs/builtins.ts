@@ -5,7 +5,7 @@ import path from 'node:path/posix';
 import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
 import url from 'node:url';
 import { format, isDeepStrictEqual, promisify } from 'node:util';
-import { errorOf, report, type TestNode } from './cases.js';
+import { errorOf, report, type TestNode } from './cases.ts';
 
 class NamedError extends Error {
   static create = () => new NamedError();

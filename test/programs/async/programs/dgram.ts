@@ -1,6 +1,6 @@
 import dgram from 'node:dgram';
 import { once } from 'node:events';
-import { errorOf, report, type TestNode } from './cases.js';
+import { errorOf, report, type TestNode } from './cases.ts';
 
 const HOST = '127.0.0.1';
 

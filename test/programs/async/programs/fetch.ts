@@ -1,4 +1,4 @@
-import { errorOf, report, type TestNode } from './cases.js';
+import { errorOf, report, type TestNode } from './cases.ts';
 
 export default async function (node: TestNode) {
   let count = 0;

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import { errorOf, report, type TestNode } from './cases.js';
+import { errorOf, report, type TestNode } from './cases.ts';
 
 const HOST = '127.0.0.1';
 

@@ -1,9 +1,9 @@
 // The expected results are those of the same system calls on Linux.
 import { describe, expect, it } from 'vitest';
-import type { Directory } from '../../../../src/programs/os/fs/inodes.js';
-import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.js';
-import type { OpenFile } from '../../../../src/programs/os/fs/open-file.js';
-import { codeOf, Shell, shellAfter } from './shell.js';
+import type { Directory } from '../../../../src/programs/os/fs/inodes.ts';
+import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.ts';
+import type { OpenFile } from '../../../../src/programs/os/fs/open-file.ts';
+import { codeOf, Shell, shellAfter } from './shell.ts';
 
 const CALLS = {
   ok: [

@@ -1,11 +1,11 @@
 /** Compares what crashes leave with an independent enumeration of the legal states. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { CrashState } from '../../../../src/core/sim/disk/disk-health.js';
-import type { Durability } from '../../../../src/programs/os/fs/durability.js';
-import { sized } from '../../../size.js';
-import { directoryOf, legalStates, letterOf, type Operation, show } from './legal-states.js';
-import { Machine } from './machine.js';
+import type { CrashState } from '../../../../src/core/sim/disk/disk-health.ts';
+import type { Durability } from '../../../../src/programs/os/fs/durability.ts';
+import { sized } from '../../../size.ts';
+import { directoryOf, legalStates, letterOf, type Operation, show } from './legal-states.ts';
+import { Machine } from './machine.ts';
 
 const SECTOR = 512;
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { directoryImage, PAGE_BYTES } from '../../../../src/programs/os/fs/image.js';
-import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.js';
-import { Machine } from './machine.js';
+import { directoryImage, PAGE_BYTES } from '../../../../src/programs/os/fs/image.ts';
+import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.ts';
+import { Machine } from './machine.ts';
 
 it('the limit on data names the largest file, and no longer counts it once it is gone', () => {
   // All pages are the same array, so the test needs little memory.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { DiskSpace } from '../../../../src/programs/os/fs/disk-space.js';
-import { PAGE_BYTES } from '../../../../src/programs/os/fs/image.js';
-import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.js';
-import { codeOf, shellAfter } from './shell.js';
+import { DiskSpace } from '../../../../src/programs/os/fs/disk-space.ts';
+import { PAGE_BYTES } from '../../../../src/programs/os/fs/image.ts';
+import type { RegularFile } from '../../../../src/programs/os/fs/inodes.ts';
+import { FILE_LIMITS } from '../../../../src/programs/os/fs/limits.ts';
+import { codeOf, shellAfter } from './shell.ts';
 
 describe('a disk of three pages', () => {
   const sizeBytes = 3 * PAGE_BYTES;

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.js';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
-import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { sized } from '../../../size.js';
-import { Machine, textIn } from './machine.js';
+import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.ts';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
+import type { RegularFile } from '../../../../src/programs/os/fs/inodes.ts';
+import { sized } from '../../../size.ts';
+import { Machine, textIn } from './machine.ts';
 
 const PAGE = 4096;
 

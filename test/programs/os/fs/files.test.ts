@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
-import { SystemError } from '../../../../src/programs/os/errno.js';
-import type { Durability } from '../../../../src/programs/os/fs/durability.js';
-import { baseImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.js';
-import { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { Machine, textIn } from './machine.js';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
+import { SystemError } from '../../../../src/programs/os/errno.ts';
+import type { Durability } from '../../../../src/programs/os/fs/durability.ts';
+import { baseImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.ts';
+import { RegularFile } from '../../../../src/programs/os/fs/inodes.ts';
+import { Machine, textIn } from './machine.ts';
 
 /** The different file contents that a crash leaves over many seeds. */
 function outcomesOf(program: (machine: Machine) => void, durability?: Durability): Record<string, string>[] {

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { CrashState } from '../../../../src/core/sim/disk/disk-health.js';
-import type { Durability } from '../../../../src/programs/os/fs/durability.js';
-import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.js';
-import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { sized } from '../../../size.js';
-import { Machine } from './machine.js';
+import type { CrashState } from '../../../../src/core/sim/disk/disk-health.ts';
+import type { Durability } from '../../../../src/programs/os/fs/durability.ts';
+import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.ts';
+import type { RegularFile } from '../../../../src/programs/os/fs/inodes.ts';
+import { sized } from '../../../size.ts';
+import { Machine } from './machine.ts';
 
 const STATES: readonly CrashState[] = ['lost', 'kept', 'latest', 'partial', 1, 2];
 const CALLS = ['append', 'overwrite', 'truncate', 'rename', 'remove', 'sync', 'sync-range', 'sync-directory'] as const;

@@ -1,9 +1,9 @@
 /** msync(2) and a write with O_DSYNC make only their own pages durable, and the size that is needed to read them. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Durability } from '../../../../src/programs/os/fs/durability.js';
-import { sized } from '../../../size.js';
-import { Machine } from './machine.js';
+import type { Durability } from '../../../../src/programs/os/fs/durability.ts';
+import { sized } from '../../../size.ts';
+import { Machine } from './machine.ts';
 
 const PAGE = 4096;
 const PAGES = [0, 1, 2];

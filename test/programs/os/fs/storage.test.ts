@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { DiskWatcher } from '../../../../src/core/sim/disk/journal.js';
-import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.js';
-import { directoryImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.js';
-import { Machine, textIn } from './machine.js';
-import { codeOf, type Shell, shellAfter } from './shell.js';
+import type { DiskWatcher } from '../../../../src/core/sim/disk/journal.ts';
+import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.ts';
+import { directoryImage, fileImage, withImage } from '../../../../src/programs/os/fs/image.ts';
+import { Machine, textIn } from './machine.ts';
+import { codeOf, type Shell, shellAfter } from './shell.ts';
 
 const inode = expect.any(Number);
 const full = { op: 'write', path: '/f', at: 4095, data: 'x', short: true };

@@ -1,8 +1,8 @@
 // Many crash states are legal, but a stored seed must leave the same one in every release.
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { drawOne, randomStream } from '../../../../src/core/sim/random/random.js';
-import { codeOf, Shell } from './shell.js';
+import { drawOne, randomStream } from '../../../../src/core/sim/random/random.ts';
+import { codeOf, Shell } from './shell.ts';
 
 const SEEDS = 150;
 const SIZES = [0, 3, 512, 700, 1024, 4096, 5000];

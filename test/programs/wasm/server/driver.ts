@@ -1,4 +1,4 @@
-import type { AsyncNode } from '../../../../src/api/index.js';
+import type { AsyncNode } from '../../../../src/api/index.ts';
 
 export default function (node: AsyncNode) {
   node.serve(async ({ f, value }) => {

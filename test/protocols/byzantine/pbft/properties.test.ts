@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { checkpointsAgree } from '../../../../src/protocols/byzantine/pbft/properties/checkpoints-agree.js';
-import { oneOrderPrepared } from '../../../../src/protocols/byzantine/pbft/properties/one-order-prepared.js';
-import { id, Trial } from '../../../core/checkers/fake-world.js';
+import { checkpointsAgree } from '../../../../src/protocols/byzantine/pbft/properties/checkpoints-agree.ts';
+import { oneOrderPrepared } from '../../../../src/protocols/byzantine/pbft/properties/one-order-prepared.ts';
+import { id, Trial } from '../../../core/checkers/fake-world.ts';
 
 it('checkpoints-agree is violated only by two states at one sequence number', () => {
   const second = (number: number, digest: number) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 describe('a sole participant that commits in one phase', () => {
   it('counts as agreeing through its commit record, even if a crash loses its vote', () => {

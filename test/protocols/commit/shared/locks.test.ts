@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { acquire, type LockMode, type LockTable, release } from '../../../../src/protocols/commit/shared/locks.js';
+import { acquire, type LockMode, type LockTable, release } from '../../../../src/protocols/commit/shared/locks.ts';
 
 describe('the lock table', () => {
   const claim = (transaction: string, mode: LockMode = 'exclusive') => ({ transaction, mode });

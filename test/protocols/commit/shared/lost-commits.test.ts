@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { LostCommits } from '../../../../src/protocols/commit/shared/properties/lost-commits.js';
-import { FakeWorld, id } from '../../../core/checkers/fake-world.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { LostCommits } from '../../../../src/protocols/commit/shared/properties/lost-commits.ts';
+import { FakeWorld, id } from '../../../core/checkers/fake-world.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 function sweepOf(protocol: string, rest: string, mix = 'transfer: 1') {
   const [scenario] = scenariosOf(`scenario: test

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { bank } from '../../../../src/core/models/bank.js';
-import { listAppend } from '../../../../src/core/models/list-append.js';
-import type { Model, Operation } from '../../../../src/core/models/model.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { openingOf, partitionOf } from '../../../../src/protocols/commit/shared/partition.js';
+import { bank } from '../../../../src/core/models/bank.ts';
+import { listAppend } from '../../../../src/core/models/list-append.ts';
+import type { Model, Operation } from '../../../../src/core/models/model.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { openingOf, partitionOf } from '../../../../src/protocols/commit/shared/partition.ts';
 
 const participants = [1, 2, 3].map((node) => node as NodeId);
 const accounts = partitionOf(bank as unknown as Model);

@@ -1,14 +1,14 @@
-import { bank } from '../../../../src/core/models/bank.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import type { CommitMessage, Execute } from '../../../../src/protocols/commit/shared/messages.js';
-import { commitOptions } from '../../../../src/protocols/commit/shared/options.js';
-import { ThreePhaseCoordinator } from '../../../../src/protocols/commit/three-phase-commit/coordinator.js';
-import { ThreePhaseParticipant } from '../../../../src/protocols/commit/three-phase-commit/participant.js';
-import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
-import { twoPhaseOptions } from '../../../../src/protocols/commit/two-phase-commit/options.js';
-import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import { FakeHost } from '../../fake-host.js';
+import { bank } from '../../../../src/core/models/bank.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import type { CommitMessage, Execute } from '../../../../src/protocols/commit/shared/messages.ts';
+import { commitOptions } from '../../../../src/protocols/commit/shared/options.ts';
+import { ThreePhaseCoordinator } from '../../../../src/protocols/commit/three-phase-commit/coordinator.ts';
+import { ThreePhaseParticipant } from '../../../../src/protocols/commit/three-phase-commit/participant.ts';
+import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.ts';
+import { twoPhaseOptions } from '../../../../src/protocols/commit/two-phase-commit/options.ts';
+import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 export function id(node: number): NodeId {
   return node as NodeId;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ask, decision, execute, prepare, readAll, Site, T } from '../shared/sites.js';
+import { ask, decision, execute, prepare, readAll, Site, T } from '../shared/sites.ts';
 
 const preCommit = { type: 'PreCommit', transaction: T } as const;
 const preCommitAck = { type: 'PreCommitAck', transaction: T } as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Work } from '../../../../src/protocols/commit/shared/work.js';
-import { type Answers, nextStep } from '../../../../src/protocols/commit/three-phase-commit/termination.js';
-import { COORDINATOR, id, participants, T } from '../shared/sites.js';
+import type { Work } from '../../../../src/protocols/commit/shared/work.ts';
+import { type Answers, nextStep } from '../../../../src/protocols/commit/three-phase-commit/termination.ts';
+import { COORDINATOR, id, participants, T } from '../shared/sites.ts';
 
 type Word = 'uncertain' | 'pre-committed' | 'coordinating' | 'recovered';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.js';
-import type { Execute } from '../../../../src/protocols/commit/shared/messages.js';
-import { ask, decision, id, readAll, Site, T, transferWithin } from '../shared/sites.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.ts';
+import type { Execute } from '../../../../src/protocols/commit/shared/messages.ts';
+import { ask, decision, id, readAll, Site, T, transferWithin } from '../shared/sites.ts';
 
 const coordinator = (options = {}) => new Site('two-phase coordinator', options);
 const executed = { type: 'Executed', transaction: T, done: true, incarnation: 1, values: { a: 1 } } as const;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import type { Decision, DecisionAck, DecisionRequest } from '../../../../src/protocols/commit/shared/messages.js';
-import type { Transaction } from '../../../../src/protocols/commit/shared/transaction.js';
-import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
-import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import { violatedBy } from './variants.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import type { Decision, DecisionAck, DecisionRequest } from '../../../../src/protocols/commit/shared/messages.ts';
+import type { Transaction } from '../../../../src/protocols/commit/shared/transaction.ts';
+import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.ts';
+import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.ts';
+import { violatedBy } from './variants.ts';
 
 /** Textbook presumed abort, which forgets a transaction after the last acknowledgement. */
 class Forgets extends TwoPhaseCoordinator {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ask, COORDINATOR, decision, execute, prepare, readAll, Site, T } from '../shared/sites.js';
+import { ask, COORDINATOR, decision, execute, prepare, readAll, Site, T } from '../shared/sites.ts';
 
 const participant = (options = {}) => new Site('two-phase participant', options);
 /** Creates a participant that has voted yes on withdrawing 30 from account a. */

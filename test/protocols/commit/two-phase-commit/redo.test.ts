@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Work } from '../../../../src/protocols/commit/shared/work.js';
-import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import { violatedBy } from './variants.js';
+import type { Work } from '../../../../src/protocols/commit/shared/work.ts';
+import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.ts';
+import { violatedBy } from './variants.ts';
 
 /** Reports the writes of its recovery, as a participant does that has one method for commit and redo. */
 class ReportsRedo extends TwoPhaseParticipant {

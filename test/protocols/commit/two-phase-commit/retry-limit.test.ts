@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { run } from '../../../../src/operations/run.js';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { run } from '../../../../src/operations/run.ts';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 const TIMEOUT_US = 100_000;
 

@@ -1,9 +1,9 @@
-import type { NodeClass } from '../../../../src/core/protocol/definition.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
-import { twoPhaseCommit } from '../../../../src/protocols/commit/two-phase-commit/index.js';
-import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import type { NodeClass } from '../../../../src/core/protocol/definition.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.ts';
+import { twoPhaseCommit } from '../../../../src/protocols/commit/two-phase-commit/index.ts';
+import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 interface Variant {
   readonly coordinator?: NodeClass;

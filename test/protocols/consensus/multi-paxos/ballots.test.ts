@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Snapshot } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { ballot, command, ReplicaByHand } from './replica.js';
+import type { Snapshot } from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { ballot, command, ReplicaByHand } from './replica.ts';
 
 const prepare = (round: number) => ({ type: 'Prepare', ballot: ballot(round, 1), first: 1 }) as const;
 const accept = (round: number) =>

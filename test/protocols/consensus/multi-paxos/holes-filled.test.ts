@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Accept } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { holesFilled } from '../../../../src/protocols/consensus/multi-paxos/properties/holes-filled.js';
-import { id, Trial } from '../../../core/checkers/fake-world.js';
+import type { Accept } from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { holesFilled } from '../../../../src/protocols/consensus/multi-paxos/properties/holes-filled.ts';
+import { id, Trial } from '../../../core/checkers/fake-world.ts';
 
 const ballotOf = (node: number) => ({ round: node + 1, node: id(node) });
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../../../src/core/models/client.js';
+import type { Reply } from '../../../../src/core/models/client.ts';
 import type {
   Accept,
   Decided,
   Heartbeat,
   Prepare,
   Snapshot,
-} from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { ballot, CLIENT, command, ReplicaByHand } from './replica.js';
+} from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { ballot, CLIENT, command, ReplicaByHand } from './replica.ts';
 
 const asked = (replica: ReplicaByHand) =>
   replica.taken<Accept>('Accept').map(({ first, commands }) => [first, commands.map((each) => each?.sequence ?? null)]);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { noHolesApplied } from '../../../../src/protocols/consensus/multi-paxos/properties/no-holes-applied.js';
-import { id, Trial } from '../../../core/checkers/fake-world.js';
+import { noHolesApplied } from '../../../../src/protocols/consensus/multi-paxos/properties/no-holes-applied.ts';
+import { id, Trial } from '../../../core/checkers/fake-world.ts';
 
 const applies = (trial: Trial, node: number, index: number, sequence = index) =>
   trial.tell('onApply', id(node), { index, session: 3, sequence, duplicate: false });

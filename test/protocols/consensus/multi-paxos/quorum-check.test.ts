@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { MultiPaxosMessage } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { hardCase } from '../../../core/runner/scenario-of.js';
-import { ballot, command, ReplicaByHand } from './replica.js';
+import type { MultiPaxosMessage } from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
+import { ballot, command, ReplicaByHand } from './replica.ts';
 
 const MAX_TIMEOUT = 300_000;
 const HEARTBEAT = 50_000;

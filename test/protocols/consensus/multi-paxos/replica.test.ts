@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../../../src/core/models/client.js';
+import type { Reply } from '../../../../src/core/models/client.ts';
 import type {
   Accepted,
   Decided,
@@ -7,8 +7,8 @@ import type {
   Promised,
   Rejected,
   Snapshot,
-} from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { ballot, CLIENT, command, ReplicaByHand } from './replica.js';
+} from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { ballot, CLIENT, command, ReplicaByHand } from './replica.ts';
 
 const decided = (first: number, ...sequences: readonly number[]) =>
   ({ type: 'Decided', first, commands: sequences.map(command) }) as const;

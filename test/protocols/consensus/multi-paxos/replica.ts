@@ -1,13 +1,13 @@
-import { register } from '../../../../src/core/models/register.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import { uniform } from '../../../../src/core/sim/random/distributions.js';
-import type { Status } from '../../../../src/core/sim/world.js';
-import type { Command, MultiPaxosMessage, SlotVote } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
-import { MultiPaxos } from '../../../../src/protocols/consensus/multi-paxos/multi-paxos.js';
-import { type MultiPaxosOptions, multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.js';
-import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { FakeHost } from '../../fake-host.js';
+import { register } from '../../../../src/core/models/register.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import { uniform } from '../../../../src/core/sim/random/distributions.ts';
+import type { Status } from '../../../../src/core/sim/world.ts';
+import type { Command, MultiPaxosMessage, SlotVote } from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
+import { MultiPaxos } from '../../../../src/protocols/consensus/multi-paxos/multi-paxos.ts';
+import { type MultiPaxosOptions, multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.ts';
+import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS = {
   leaderTimeout: uniform(150_000, 300_000),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { voteRetention } from '../../../../src/protocols/consensus/multi-paxos/properties/vote-retention.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import { voteRetention } from '../../../../src/protocols/consensus/multi-paxos/properties/vote-retention.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 /** Node 0 deletes its vote in slot 3 while its log or snapshot covers the given number of slots. */
 function forgets({ log = 0, snapshot = 0 }): readonly string[] {

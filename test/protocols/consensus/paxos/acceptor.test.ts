@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Accepted, Decided, Promised, Rejected } from '../../../../src/protocols/consensus/paxos/messages.js';
-import { ballot, PaxosNode } from './node.js';
+import type { Accepted, Decided, Promised, Rejected } from '../../../../src/protocols/consensus/paxos/messages.ts';
+import { ballot, PaxosNode } from './node.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'Prepare', ballot: ballot(round, node) }) as const;
 const accept = (round: number, node: number, value: string) =>

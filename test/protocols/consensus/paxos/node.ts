@@ -1,12 +1,12 @@
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import { constant, uniform } from '../../../../src/core/sim/random/distributions.js';
-import type { Status } from '../../../../src/core/sim/world.js';
-import type { PaxosMessage } from '../../../../src/protocols/consensus/paxos/messages.js';
-import { paxosOptions } from '../../../../src/protocols/consensus/paxos/options.js';
-import { Paxos } from '../../../../src/protocols/consensus/paxos/paxos.js';
-import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { FakeHost } from '../../fake-host.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import { constant, uniform } from '../../../../src/core/sim/random/distributions.ts';
+import type { Status } from '../../../../src/core/sim/world.ts';
+import type { PaxosMessage } from '../../../../src/protocols/consensus/paxos/messages.ts';
+import { paxosOptions } from '../../../../src/protocols/consensus/paxos/options.ts';
+import { Paxos } from '../../../../src/protocols/consensus/paxos/paxos.ts';
+import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS = {
   proposers: 2,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Accept, Decided, Prepare } from '../../../../src/protocols/consensus/paxos/messages.js';
-import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { ballot, id, PaxosNode } from './node.js';
+import type { Accept, Decided, Prepare } from '../../../../src/protocols/consensus/paxos/messages.ts';
+import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.ts';
+import { ballot, id, PaxosNode } from './node.ts';
 
 const valueAsked = (node: PaxosNode) => new Set(node.taken<Accept>('Accept').map(({ value }) => value));
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { scenarioOf } from '../../../../src/tools/lessons/witness.js';
-import { sized } from '../../../size.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { scenarioOf } from '../../../../src/tools/lessons/witness.ts';
+import { sized } from '../../../size.ts';
 
 function withQuorums(use: string, promises: number, votes: number, fields: string) {
   return scenarioOf(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { paxos } from '../../../../src/protocols/consensus/paxos/index.js';
-import { recorded, scenarioOf } from '../../../core/runner/scenario-of.js';
+import { paxos } from '../../../../src/protocols/consensus/paxos/index.ts';
+import { recorded, scenarioOf } from '../../../core/runner/scenario-of.ts';
 
 const APART = 'nodes: { proposer: 2, acceptor: 3, learner: 1 }\nrun: { for: 1s, settle: 1s }\n';
 

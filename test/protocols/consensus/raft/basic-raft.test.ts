@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { BasicRaft } from '../../../../src/protocols/consensus/raft/basic-raft.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { BasicRaft } from '../../../../src/protocols/consensus/raft/basic-raft.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 /** Raft with only the algorithm of Figure 2. No node sends the messages of the extensions. */
 const basicRaft = { ...raft, node: BasicRaft };

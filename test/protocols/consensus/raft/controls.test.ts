@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.js';
-import { recorded, scenariosOf } from '../../../core/runner/scenario-of.js';
+import type { TraceRow } from '../../../../src/core/runner/result.ts';
+import { recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 /** Runs the correct protocol and asserts that no property is violated. */
 function silent(rest: string, seed = 1): readonly TraceRow[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, CLIENT, entry, request, requestVote, Server } from './server.js';
+import { appendEntries, CLIENT, entry, request, requestVote, Server } from './server.ts';
 
 describe('a server syncs its state before it sends a message (Figure 2)', () => {
   const slow = () => new Server({ term: 1, log: [entry(1), entry(1)], instant: false });

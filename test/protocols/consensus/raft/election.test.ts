@@ -3,8 +3,8 @@ import type {
   AppendEntries,
   RequestVote,
   RequestVoteReply,
-} from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, entry, requestVote, Server } from './server.js';
+} from '../../../../src/protocols/consensus/raft/messages.ts';
+import { appendEntries, entry, requestVote, Server } from './server.ts';
 
 const granted = (term: number) => ({ type: 'RequestVoteReply', term, granted: true }) as const;
 const votesOf = (server: Server) => server.taken<RequestVoteReply>('RequestVoteReply').map((reply) => reply.granted);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.js';
-import { withinBounds } from '../../../../src/core/sim/random/distributions.js';
-import { hardCase, scenariosOf } from '../../../core/runner/scenario-of.js';
+import type { TraceRow } from '../../../../src/core/runner/result.ts';
+import { withinBounds } from '../../../../src/core/sim/random/distributions.ts';
+import { hardCase, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 const has = (trace: readonly TraceRow[], mark: string) =>
   trace.some(({ kind, name }) => kind === 'mark' && name === mark);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { raft } from '../../../../src/protocols/consensus/raft/index.js';
-import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
-import { recorded, scenariosOf } from '../../../core/runner/scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { Raft } from '../../../../src/protocols/consensus/raft/raft.ts';
+import { recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 /** The transfer takes 100 MB ÷ 100 MB/s = 1 s, and the installation another second. */
 const SNAPSHOT_SECONDS = 2;

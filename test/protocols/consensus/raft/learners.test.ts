@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { Sweep } from '../../../../src/core/runner/sweep/sweep.js';
-import { hardCase, type Recorded, scenariosOf } from '../../../core/runner/scenario-of.js';
+import type { TraceRow } from '../../../../src/core/runner/result.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
+import { hardCase, type Recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 /** Three members, and the learner n4 from 500 ms. */
 const withLearner = (...faults: readonly string[]) =>

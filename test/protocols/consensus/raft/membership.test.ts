@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AppendEntries, RequestVote } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, CLIENT, configuration, entry, id, request, requestVote, Server, stored } from './server.js';
+import type { AppendEntries, RequestVote } from '../../../../src/protocols/consensus/raft/messages.ts';
+import { appendEntries, CLIENT, configuration, entry, id, request, requestVote, Server, stored } from './server.ts';
 
 const ask = (change: 'add' | 'remove' | 'transfer', node: number) =>
   ({ type: 'Reconfigure', change, node: id(node) }) as const;

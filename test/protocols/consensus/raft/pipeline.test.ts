@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AppendEntries, AppendEntriesReply } from '../../../../src/protocols/consensus/raft/messages.js';
-import { hardCase } from '../../../core/runner/scenario-of.js';
-import { appendEntries, CLIENT, entry, request, Server } from './server.js';
+import type { AppendEntries, AppendEntriesReply } from '../../../../src/protocols/consensus/raft/messages.ts';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
+import { appendEntries, CLIENT, entry, request, Server } from './server.ts';
 
 const options = { pipeline: true, maxInflight: 3, batch: 1 };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, entry, Server } from './server.js';
+import { appendEntries, entry, Server } from './server.ts';
 
 const follower = () => new Server({ term: 1, log: [entry(1)], members: [0, 1, 2, 3], options: { preVote: true } });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, CLIENT, entry, id, type Options, request, requestVote, Server, stored } from './server.js';
+import { appendEntries, CLIENT, entry, id, type Options, request, requestVote, Server, stored } from './server.ts';
 
 const READ = request(9, { f: 'read', value: null });
 

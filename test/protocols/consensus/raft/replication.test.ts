@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../../../src/core/models/client.js';
-import type { AppendEntries, AppendEntriesReply, Entry } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, CLIENT, entry, request, Server, stored } from './server.js';
+import type { Reply } from '../../../../src/core/models/client.ts';
+import type { AppendEntries, AppendEntriesReply, Entry } from '../../../../src/protocols/consensus/raft/messages.ts';
+import { appendEntries, CLIENT, entry, request, Server, stored } from './server.ts';
 
 const answers = (server: Server) =>
   server.taken<AppendEntriesReply>('AppendEntriesReply').map(({ success, index }) => [success, index]);

@@ -1,20 +1,20 @@
-import type { Request } from '../../../../src/core/models/client.js';
-import type { Operation } from '../../../../src/core/models/model.js';
-import { register } from '../../../../src/core/models/register.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Reconfigure } from '../../../../src/core/sim/membership.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import { uniform } from '../../../../src/core/sim/random/distributions.js';
-import type { Status } from '../../../../src/core/sim/world.js';
+import type { Request } from '../../../../src/core/models/client.ts';
+import type { Operation } from '../../../../src/core/models/model.ts';
+import { register } from '../../../../src/core/models/register.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Reconfigure } from '../../../../src/core/sim/membership.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import { uniform } from '../../../../src/core/sim/random/distributions.ts';
+import type { Status } from '../../../../src/core/sim/world.ts';
 import type {
   AppendEntries,
   Entry,
   RaftMessage,
   RequestVote,
-} from '../../../../src/protocols/consensus/raft/messages.js';
-import { raftOptions } from '../../../../src/protocols/consensus/raft/options.js';
-import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
-import { FakeHost } from '../../fake-host.js';
+} from '../../../../src/protocols/consensus/raft/messages.ts';
+import { raftOptions } from '../../../../src/protocols/consensus/raft/options.ts';
+import { Raft } from '../../../../src/protocols/consensus/raft/raft.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 /** Options that disable all extensions to Figure 2. */
 const OPTIONS = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Entry, InstallSnapshot } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, configuration, entry, id, Server } from './server.js';
+import type { Entry, InstallSnapshot } from '../../../../src/protocols/consensus/raft/messages.ts';
+import { appendEntries, configuration, entry, id, Server } from './server.ts';
 
 /** A snapshot of the first four entries, the last of which is from term 2. */
 const snapshot: InstallSnapshot = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hardCase, type Recorded } from '../../../core/runner/scenario-of.js';
+import { hardCase, type Recorded } from '../../../core/runner/scenario-of.ts';
 
 const CLUSTER = ['nodes: 3', 'options: { n2: { priority: 50 }, n3: { priority: 0 } }'];
 const WRITER = 'clients: { count: 1, rate: 20/s, mix: { write: 1 } }';

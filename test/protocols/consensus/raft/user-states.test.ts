@@ -1,10 +1,10 @@
 // A snapshot of a state that is not JSON data travels as fast as the same text would.
 import { expect, it } from 'vitest';
-import { defineProtocol } from '../../../../src/core/protocol/define.js';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { protocols } from '../../../../src/protocols/registry.js';
-import { done, reads, writes } from '../../../core/checkers/user-models.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { defineProtocol } from '../../../../src/core/protocol/define.ts';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { protocols } from '../../../../src/protocols/registry.ts';
+import { done, reads, writes } from '../../../core/checkers/user-models.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 const SCENARIO = `scenario: a
 protocol: { use: ./test.js, snapshotEvery: 5 }

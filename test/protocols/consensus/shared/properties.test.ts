@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.js';
-import type { Message } from '../../../../src/core/sim/message.js';
-import { type Ballot, epochOf } from '../../../../src/protocols/consensus/shared/ballot.js';
-import { agreement } from '../../../../src/protocols/consensus/shared/properties/agreement.js';
-import { learnOnlyChosen } from '../../../../src/protocols/consensus/shared/properties/learn-only-chosen.js';
-import { oneValuePerBallot } from '../../../../src/protocols/consensus/shared/properties/one-value-per-ballot.js';
-import { oneVote } from '../../../../src/protocols/consensus/shared/properties/one-vote.js';
-import { promiseKept } from '../../../../src/protocols/consensus/shared/properties/promise-kept.js';
-import { proposalIsSafe } from '../../../../src/protocols/consensus/shared/properties/proposal-is-safe.js';
-import { validity } from '../../../../src/protocols/consensus/shared/properties/validity.js';
-import type { Value, Vote } from '../../../../src/protocols/consensus/shared/vote.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/core/models/extra-load.ts';
+import type { Message } from '../../../../src/core/sim/message.ts';
+import { type Ballot, epochOf } from '../../../../src/protocols/consensus/shared/ballot.ts';
+import { agreement } from '../../../../src/protocols/consensus/shared/properties/agreement.ts';
+import { learnOnlyChosen } from '../../../../src/protocols/consensus/shared/properties/learn-only-chosen.ts';
+import { oneValuePerBallot } from '../../../../src/protocols/consensus/shared/properties/one-value-per-ballot.ts';
+import { oneVote } from '../../../../src/protocols/consensus/shared/properties/one-vote.ts';
+import { promiseKept } from '../../../../src/protocols/consensus/shared/properties/promise-kept.ts';
+import { proposalIsSafe } from '../../../../src/protocols/consensus/shared/properties/proposal-is-safe.ts';
+import { validity } from '../../../../src/protocols/consensus/shared/properties/validity.ts';
+import type { Value, Vote } from '../../../../src/protocols/consensus/shared/vote.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 const ballot = (round: number, node: number): Ballot => ({ round, node: id(node) });
 const command = (sequence: number) =>

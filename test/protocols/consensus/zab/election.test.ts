@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 it('elects a leader without waiting for initLimit when only a bare quorum is left', () => {
   const [scenario] = scenariosOf(`

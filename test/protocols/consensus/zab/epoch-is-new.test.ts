@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { epochIsNew } from '../../../../src/protocols/consensus/zab/properties/epoch-is-new.js';
+import { epochIsNew } from '../../../../src/protocols/consensus/zab/properties/epoch-is-new.ts';
 
 it.each([
   [[3], 1],

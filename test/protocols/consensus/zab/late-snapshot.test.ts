@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recorded, scenariosOf } from '../../../core/runner/scenario-of.js';
+import { recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 it('keeps its history if a snapshot from an earlier synchronisation arrives during the next one', () => {
   const [scenario] = scenariosOf(`scenario: test

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { counter } from '../../../../src/core/models/counter.js';
-import type { AckEpoch, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
-import { agreement } from '../../../../src/protocols/consensus/zab/properties/agreement.js';
-import { committedIsDurable } from '../../../../src/protocols/consensus/zab/properties/committed-is-durable.js';
-import { epochHistoryComplete } from '../../../../src/protocols/consensus/zab/properties/epoch-history-complete.js';
-import { epochIsNew } from '../../../../src/protocols/consensus/zab/properties/epoch-is-new.js';
-import { epochPromiseKept } from '../../../../src/protocols/consensus/zab/properties/epoch-promise-kept.js';
-import { integrity } from '../../../../src/protocols/consensus/zab/properties/integrity.js';
-import { mostRecentHistory } from '../../../../src/protocols/consensus/zab/properties/most-recent-history.js';
-import { primaryIntegrity } from '../../../../src/protocols/consensus/zab/properties/primary-integrity.js';
-import { primaryOrder } from '../../../../src/protocols/consensus/zab/properties/primary-order.js';
-import { totalOrder } from '../../../../src/protocols/consensus/zab/properties/total-order.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { counter } from '../../../../src/core/models/counter.ts';
+import type { AckEpoch, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.ts';
+import { agreement } from '../../../../src/protocols/consensus/zab/properties/agreement.ts';
+import { committedIsDurable } from '../../../../src/protocols/consensus/zab/properties/committed-is-durable.ts';
+import { epochHistoryComplete } from '../../../../src/protocols/consensus/zab/properties/epoch-history-complete.ts';
+import { epochIsNew } from '../../../../src/protocols/consensus/zab/properties/epoch-is-new.ts';
+import { epochPromiseKept } from '../../../../src/protocols/consensus/zab/properties/epoch-promise-kept.ts';
+import { integrity } from '../../../../src/protocols/consensus/zab/properties/integrity.ts';
+import { mostRecentHistory } from '../../../../src/protocols/consensus/zab/properties/most-recent-history.ts';
+import { primaryIntegrity } from '../../../../src/protocols/consensus/zab/properties/primary-integrity.ts';
+import { primaryOrder } from '../../../../src/protocols/consensus/zab/properties/primary-order.ts';
+import { totalOrder } from '../../../../src/protocols/consensus/zab/properties/total-order.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 /** Checks a property against three servers. */
 class Servers extends Trial {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { counter } from '../../../../src/core/models/counter.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import type { Propose, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
-import { zabOptions } from '../../../../src/protocols/consensus/zab/options.js';
-import { Zab } from '../../../../src/protocols/consensus/zab/zab.js';
-import { FakeHost } from '../../fake-host.js';
+import { counter } from '../../../../src/core/models/counter.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import type { Propose, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.ts';
+import { zabOptions } from '../../../../src/protocols/consensus/zab/options.ts';
+import { Zab } from '../../../../src/protocols/consensus/zab/zab.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS = {
   reads: 'local',

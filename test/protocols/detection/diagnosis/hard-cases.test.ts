@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it('may trust a node that stops lying only for the duration of its test', () => {
   const { result } = hardCase(

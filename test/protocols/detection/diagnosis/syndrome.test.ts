@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import type { Found } from '../../../../src/protocols/detection/diagnosis/messages.js';
-import { faultyBy, minorityOf } from '../../../../src/protocols/detection/diagnosis/syndrome.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import type { Found } from '../../../../src/protocols/detection/diagnosis/messages.ts';
+import { faultyBy, minorityOf } from '../../../../src/protocols/detection/diagnosis/syndrome.ts';
 
 const isIn = (set: number, place: number) => ((set >> place) & 1) === 1;
 

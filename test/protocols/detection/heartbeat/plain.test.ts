@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
-import { load, runsOf, violationsOf } from '../../presets/run.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
+import { load, runsOf, violationsOf } from '../../presets/run.ts';
 
 const plain = (timeout: string) => `protocol: { use: heartbeat, period: 1s, timeout: ${timeout} }`;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it('does not trust a crashed node because of an out-of-order heartbeat', () => {
   const { result } = hardCase(

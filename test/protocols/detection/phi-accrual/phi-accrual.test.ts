@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { phiAccrualOptions } from '../../../../src/protocols/detection/phi-accrual/options.js';
-import { PhiAccrual } from '../../../../src/protocols/detection/phi-accrual/phi-accrual.js';
-import { FakeHost } from '../../fake-host.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { phiAccrualOptions } from '../../../../src/protocols/detection/phi-accrual/options.ts';
+import { PhiAccrual } from '../../../../src/protocols/detection/phi-accrual/phi-accrual.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const [own, other] = [0 as NodeId, 1 as NodeId];
 const OPTIONS = { period: 100_000, threshold: 8, window: 10, minDeviation: 10_000, acceptablePause: 0 };

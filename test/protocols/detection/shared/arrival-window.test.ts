@@ -5,7 +5,7 @@ import {
   deviationsAt,
   meanInterval,
   openWindow,
-} from '../../../../src/protocols/detection/shared/arrival-window.js';
+} from '../../../../src/protocols/detection/shared/arrival-window.ts';
 
 /** Hayashibara et al. 2004, section 4.2. */
 describe('the arrival window', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase, scenariosOf } from '../../../core/runner/scenario-of.js';
+import { hardCase, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 it.each([2, 3])('a joining member still receives the full list if its first ping is lost (seed %i)', (seed) => {
   const { result } = hardCase(

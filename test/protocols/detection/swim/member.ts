@@ -1,8 +1,8 @@
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import type { SwimMessage, Update } from '../../../../src/protocols/detection/swim/messages.js';
-import { swimOptions } from '../../../../src/protocols/detection/swim/options.js';
-import { Swim } from '../../../../src/protocols/detection/swim/swim.js';
-import { FakeHost } from '../../fake-host.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import type { SwimMessage, Update } from '../../../../src/protocols/detection/swim/messages.ts';
+import { swimOptions } from '../../../../src/protocols/detection/swim/options.ts';
+import { Swim } from '../../../../src/protocols/detection/swim/swim.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS = {
   period: 200_000,

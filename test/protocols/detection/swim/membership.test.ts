@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PingAck } from '../../../../src/protocols/detection/swim/messages.js';
-import { incarnationOrder } from '../../../../src/protocols/detection/swim/properties/incarnation-order.js';
-import { Trial } from '../../../core/checkers/fake-world.js';
-import { alive, dead, id, MemberByHand, suspect } from './member.js';
+import type { PingAck } from '../../../../src/protocols/detection/swim/messages.ts';
+import { incarnationOrder } from '../../../../src/protocols/detection/swim/properties/incarnation-order.ts';
+import { Trial } from '../../../core/checkers/fake-world.ts';
+import { alive, dead, id, MemberByHand, suspect } from './member.ts';
 
 describe('membership updates (Das et al. 2002, section 4.2)', () => {
   it.each([

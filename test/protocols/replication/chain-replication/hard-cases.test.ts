@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it('undoes a commit when a crash loses two configurations', () => {
   const { result } = hardCase(

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { counter } from '../../../../src/core/models/counter.js';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import { Master } from '../../../../src/protocols/replication/chain-replication/master.js';
-import type { ChainMessage, Configuration } from '../../../../src/protocols/replication/chain-replication/messages.js';
-import { chainOptions } from '../../../../src/protocols/replication/chain-replication/options.js';
-import { FakeHost } from '../../fake-host.js';
+import { counter } from '../../../../src/core/models/counter.ts';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import { Master } from '../../../../src/protocols/replication/chain-replication/master.ts';
+import type { ChainMessage, Configuration } from '../../../../src/protocols/replication/chain-replication/messages.ts';
+import { chainOptions } from '../../../../src/protocols/replication/chain-replication/options.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS = {
   reads: 'tail',

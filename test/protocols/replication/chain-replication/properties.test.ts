@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { counter } from '../../../../src/core/models/counter.js';
-import type { Entry } from '../../../../src/protocols/replication/chain-replication/messages.js';
-import { decidedByMajority } from '../../../../src/protocols/replication/chain-replication/properties/decided-by-majority.js';
-import { heldByAll } from '../../../../src/protocols/replication/chain-replication/properties/held-by-all.js';
-import { oneChain } from '../../../../src/protocols/replication/chain-replication/properties/one-chain.js';
-import { readLeaseSafety } from '../../../../src/protocols/replication/chain-replication/properties/read-lease-safety.js';
-import { updatePropagation } from '../../../../src/protocols/replication/chain-replication/properties/update-propagation.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { counter } from '../../../../src/core/models/counter.ts';
+import type { Entry } from '../../../../src/protocols/replication/chain-replication/messages.ts';
+import { decidedByMajority } from '../../../../src/protocols/replication/chain-replication/properties/decided-by-majority.ts';
+import { heldByAll } from '../../../../src/protocols/replication/chain-replication/properties/held-by-all.ts';
+import { oneChain } from '../../../../src/protocols/replication/chain-replication/properties/one-chain.ts';
+import { readLeaseSafety } from '../../../../src/protocols/replication/chain-replication/properties/read-lease-safety.ts';
+import { updatePropagation } from '../../../../src/protocols/replication/chain-replication/properties/update-propagation.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 /** Runs a property against the chain n1 n2 n3. */
 class Chain extends Trial {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { register } from '../../../../src/core/models/register.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { Coordinator } from '../../../../src/protocols/replication/hash-ring/coordinator.js';
-import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
-import { FakeHost } from '../../fake-host.js';
+import { register } from '../../../../src/core/models/register.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { Coordinator } from '../../../../src/protocols/replication/hash-ring/coordinator.ts';
+import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.ts';
+import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS: Partial<HashRingOptions> = {
   placement: 'ring',

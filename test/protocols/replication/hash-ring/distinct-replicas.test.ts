@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import { distinctReplicas } from '../../../../src/protocols/replication/hash-ring/properties/distinct-replicas.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.ts';
+import { distinctReplicas } from '../../../../src/protocols/replication/hash-ring/properties/distinct-replicas.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 class Ring extends FakeWorld {
   override plays(): boolean {

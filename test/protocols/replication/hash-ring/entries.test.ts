@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Request } from '../../../../src/core/models/client.js';
-import { register } from '../../../../src/core/models/register.js';
-import { carryOut, newerThan } from '../../../../src/protocols/replication/hash-ring/entries.js';
+import type { Request } from '../../../../src/core/models/client.ts';
+import { register } from '../../../../src/core/models/register.ts';
+import { carryOut, newerThan } from '../../../../src/protocols/replication/hash-ring/entries.ts';
 
 const request = (session: number, f: string, value: number | null): Request => ({
   type: 'Request',

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import { handoverOrder } from '../../../../src/protocols/replication/hash-ring/properties/handover-order.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.ts';
+import { handoverOrder } from '../../../../src/protocols/replication/hash-ring/properties/handover-order.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 const coordinator = id(2);
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
 import {
   type PlacementOptions,
   placementOf,
   rangeOf,
-} from '../../../../src/protocols/replication/hash-ring/placement.js';
+} from '../../../../src/protocols/replication/hash-ring/placement.ts';
 
 const RANGES = 64;
 const nodes = (...ids: readonly number[]) => ids as readonly NodeId[];

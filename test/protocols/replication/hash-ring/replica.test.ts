@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Request } from '../../../../src/core/models/client.js';
-import { register } from '../../../../src/core/models/register.js';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { type Layout, NO_LAYOUT } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
-import { Replica } from '../../../../src/protocols/replication/hash-ring/replica.js';
-import { FakeHost } from '../../fake-host.js';
+import type { Request } from '../../../../src/core/models/client.ts';
+import { register } from '../../../../src/core/models/register.ts';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { type Layout, NO_LAYOUT } from '../../../../src/protocols/replication/hash-ring/messages.ts';
+import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.ts';
+import { Replica } from '../../../../src/protocols/replication/hash-ring/replica.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const OPTIONS: Partial<HashRingOptions> = {
   placement: 'ring',

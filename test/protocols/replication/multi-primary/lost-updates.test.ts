@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { LostUpdates } from '../../../../src/protocols/replication/multi-primary/lost-updates.js';
-import { FakeWorld, id } from '../../../core/checkers/fake-world.js';
+import { LostUpdates } from '../../../../src/protocols/replication/multi-primary/lost-updates.ts';
+import { FakeWorld, id } from '../../../core/checkers/fake-world.ts';
 
 /** n1 and n2 accepted and acknowledged increments of 5 and 2. */
 function lost(shown: readonly { readonly value: number; readonly vector: readonly number[] }[]): number {

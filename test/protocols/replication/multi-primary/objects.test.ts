@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { register } from '../../../../src/core/models/register.js';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
-import { cartWorkload } from '../../../../src/protocols/replication/multi-primary/cart.js';
-import { lastWriter } from '../../../../src/protocols/replication/multi-primary/objects/last-writer.js';
+import { register } from '../../../../src/core/models/register.ts';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
+import { cartWorkload } from '../../../../src/protocols/replication/multi-primary/cart.ts';
+import { lastWriter } from '../../../../src/protocols/replication/multi-primary/objects/last-writer.ts';
 import {
   type Held,
   merged,
   type ObjectType,
-} from '../../../../src/protocols/replication/multi-primary/objects/object-type.js';
-import { orSet } from '../../../../src/protocols/replication/multi-primary/objects/or-set.js';
-import { pnCounter } from '../../../../src/protocols/replication/multi-primary/objects/pn-counter.js';
-import { siblings } from '../../../../src/protocols/replication/multi-primary/objects/siblings.js';
-import { advanced } from '../../../../src/protocols/replication/multi-primary/vectors.js';
-import { id } from '../../../core/checkers/fake-world.js';
+} from '../../../../src/protocols/replication/multi-primary/objects/object-type.ts';
+import { orSet } from '../../../../src/protocols/replication/multi-primary/objects/or-set.ts';
+import { pnCounter } from '../../../../src/protocols/replication/multi-primary/objects/pn-counter.ts';
+import { siblings } from '../../../../src/protocols/replication/multi-primary/objects/siblings.ts';
+import { advanced } from '../../../../src/protocols/replication/multi-primary/vectors.ts';
+import { id } from '../../../core/checkers/fake-world.ts';
 
 /** Replicas of one object, which a test updates and merges directly. */
 class Replicas {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { counter } from '../../../../src/core/models/counter.js';
-import type { Model } from '../../../../src/core/models/model.js';
-import { cartWorkload } from '../../../../src/protocols/replication/multi-primary/cart.js';
-import type { Held } from '../../../../src/protocols/replication/multi-primary/objects/object-type.js';
-import { causal } from '../../../../src/protocols/replication/multi-primary/properties/causal.js';
-import { converges } from '../../../../src/protocols/replication/multi-primary/properties/converges.js';
-import { crdtSemantics } from '../../../../src/protocols/replication/multi-primary/properties/crdt-semantics.js';
-import { versionVectorAccuracy } from '../../../../src/protocols/replication/multi-primary/properties/version-vector-accuracy.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { counter } from '../../../../src/core/models/counter.ts';
+import type { Model } from '../../../../src/core/models/model.ts';
+import { cartWorkload } from '../../../../src/protocols/replication/multi-primary/cart.ts';
+import type { Held } from '../../../../src/protocols/replication/multi-primary/objects/object-type.ts';
+import { causal } from '../../../../src/protocols/replication/multi-primary/properties/causal.ts';
+import { converges } from '../../../../src/protocols/replication/multi-primary/properties/converges.ts';
+import { crdtSemantics } from '../../../../src/protocols/replication/multi-primary/properties/crdt-semantics.ts';
+import { versionVectorAccuracy } from '../../../../src/protocols/replication/multi-primary/properties/version-vector-accuracy.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 /** Runs a property against three replicas of one object. */
 class Replicas extends Trial {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reaches, runsOf, violationsOf } from '../../presets/run.js';
+import { reaches, runsOf, violationsOf } from '../../presets/run.ts';
 
 /** From 500 ms, only n2 receives updates. Its crash then leaves n3 as the only backup of a new view. */
 function runsWithBlockFor(duration: string) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../../src/core/runner/result.js';
-import type { Transfer } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import type { RunResult, TraceRow } from '../../../../src/core/runner/result.ts';
+import type { Transfer } from '../../../../src/protocols/replication/primary-backup/messages.ts';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 const longestOutage = ({ metrics }: RunResult) =>
   Math.max(...(metrics['longest-outage'] ?? []).map(({ value }) => value ?? Number.POSITIVE_INFINITY));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it.each(['1400ms', '1500100us'])('nobody waits for entries that only a primary holds that died at %s', (at) => {
   const { result } = hardCase(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { sized } from '../../../size.js';
-import { load, median, reaches, runsOf, scenarioOf, violationsOf } from '../../presets/run.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { sized } from '../../../size.ts';
+import { load, median, reaches, runsOf, scenarioOf, violationsOf } from '../../presets/run.ts';
 
 // scenarios/primary-backup has one scenario with bounds for each option. These tests cover the corner cases.
 

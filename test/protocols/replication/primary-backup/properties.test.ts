@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { counter } from '../../../../src/core/models/counter.js';
-import type { Entry } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { acknowledgedSurvives } from '../../../../src/protocols/replication/primary-backup/properties/acknowledged-survives.js';
-import { promoteOnlyCurrent } from '../../../../src/protocols/replication/primary-backup/properties/promote-only-current.js';
-import { singlePrimary } from '../../../../src/protocols/replication/primary-backup/properties/single-primary.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
-import { entries } from './by-hand.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { counter } from '../../../../src/core/models/counter.ts';
+import type { Entry } from '../../../../src/protocols/replication/primary-backup/messages.ts';
+import { acknowledgedSurvives } from '../../../../src/protocols/replication/primary-backup/properties/acknowledged-survives.ts';
+import { promoteOnlyCurrent } from '../../../../src/protocols/replication/primary-backup/properties/promote-only-current.ts';
+import { singlePrimary } from '../../../../src/protocols/replication/primary-backup/properties/single-primary.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
+import { entries } from './by-hand.ts';
 
 /** Checks a property against three replicas and a client with session 7. */
 class Replicas extends Trial {

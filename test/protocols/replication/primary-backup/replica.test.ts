@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
 import type {
   Ping,
   Position,
@@ -7,8 +7,8 @@ import type {
   ReplicateAck,
   Transfer,
   View,
-} from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { CLIENT, command, entries, id, ReplicaByHand } from './by-hand.js';
+} from '../../../../src/protocols/replication/primary-backup/messages.ts';
+import { CLIENT, command, entries, id, ReplicaByHand } from './by-hand.ts';
 
 describe('an update (Budhiraja et al. 1993, section 4)', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it.each([1, 2, 3, 4, 5, 6])('a view that only adds a backup does not stall the clients, in seed %i', (seed) => {
   const protocol = 'protocol: { use: primary-backup, pingInterval: 2s, deadAfter: 6s }';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import { uniform } from '../../../../src/core/sim/random/distributions.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import { uniform } from '../../../../src/core/sim/random/distributions.ts';
 import {
   firstView,
   type ViewCopy,
   type ViewSync,
   type ViewSyncAck,
-} from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { id, ServiceByHand } from './by-hand.js';
+} from '../../../../src/protocols/replication/primary-backup/messages.ts';
+import { id, ServiceByHand } from './by-hand.ts';
 
 /** The second of five members, whose ballots are 6, 11 and so on. */
 class Member extends ServiceByHand {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.js';
-import type { PingRequest, View } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import { id, type Options, ServiceByHand } from './by-hand.js';
+import { NodeDisk } from '../../../../src/core/sim/disk/node-disk.ts';
+import type { PingRequest, View } from '../../../../src/protocols/replication/primary-backup/messages.ts';
+import { id, type Options, ServiceByHand } from './by-hand.ts';
 
 const dead = (given: Options = {}) => new ServiceByHand(given).settled().silence(120, 1, 2);
 

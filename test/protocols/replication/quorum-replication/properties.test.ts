@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { register } from '../../../../src/core/models/register.js';
-import type { Claim, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.js';
-import { heldByQuorum } from '../../../../src/protocols/replication/quorum-replication/properties/held-by-quorum.js';
-import { oneVersionPerWrite } from '../../../../src/protocols/replication/quorum-replication/properties/one-version-per-write.js';
-import { repliesAreDurable } from '../../../../src/protocols/replication/quorum-replication/properties/replies-are-durable.js';
-import { versionsOnlyGrow } from '../../../../src/protocols/replication/quorum-replication/properties/versions-only-grow.js';
-import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { register } from '../../../../src/core/models/register.ts';
+import type { Claim, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.ts';
+import { heldByQuorum } from '../../../../src/protocols/replication/quorum-replication/properties/held-by-quorum.ts';
+import { oneVersionPerWrite } from '../../../../src/protocols/replication/quorum-replication/properties/one-version-per-write.ts';
+import { repliesAreDurable } from '../../../../src/protocols/replication/quorum-replication/properties/replies-are-durable.ts';
+import { versionsOnlyGrow } from '../../../../src/protocols/replication/quorum-replication/properties/versions-only-grow.ts';
+import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
 
 const CLIENT = id(3);
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Message, NodeId } from '../../../../src/core/sim/message.js';
-import type { Held, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.js';
-import { quorumOptions } from '../../../../src/protocols/replication/quorum-replication/options.js';
-import { Replica } from '../../../../src/protocols/replication/quorum-replication/replica.js';
-import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.js';
-import { id } from '../../../core/checkers/fake-world.js';
-import { FakeHost } from '../../fake-host.js';
+import type { Message, NodeId } from '../../../../src/core/sim/message.ts';
+import type { Held, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.ts';
+import { quorumOptions } from '../../../../src/protocols/replication/quorum-replication/options.ts';
+import { Replica } from '../../../../src/protocols/replication/quorum-replication/replica.ts';
+import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.ts';
+import { id } from '../../../core/checkers/fake-world.ts';
+import { FakeHost } from '../../fake-host.ts';
 
 const CLIENT = id(9);
 const OPTIONS = { replicas: 3, read: 2, write: 2, writeBack: true, sloppy: false, retryTimeout: 50_000 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../core/runner/scenario-of.js';
+import { hardCase } from '../../../core/runner/scenario-of.ts';
 
 it('retransmits an unacknowledged payment from a checkpoint, even without new payments', () => {
   const { result } = hardCase(

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import type { Status } from '../../../../src/core/sim/world.js';
-import type { Checkpoint } from '../../../../src/protocols/resilience/checkpointing/checkpoint.js';
-import type { Payment } from '../../../../src/protocols/resilience/checkpointing/messages.js';
-import { consistentCut } from '../../../../src/protocols/resilience/checkpointing/properties/consistent-cut.js';
-import { moneyConserved } from '../../../../src/protocols/resilience/checkpointing/properties/money-conserved.js';
-import { outputOnce } from '../../../../src/protocols/resilience/checkpointing/properties/output-once.js';
-import { paymentsArrive } from '../../../../src/protocols/resilience/checkpointing/properties/payments-arrive.js';
-import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.js';
-import { type Event, judgeWindow } from '../../../core/checkers/liveness-trial.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import type { Status } from '../../../../src/core/sim/world.ts';
+import type { Checkpoint } from '../../../../src/protocols/resilience/checkpointing/checkpoint.ts';
+import type { Payment } from '../../../../src/protocols/resilience/checkpointing/messages.ts';
+import { consistentCut } from '../../../../src/protocols/resilience/checkpointing/properties/consistent-cut.ts';
+import { moneyConserved } from '../../../../src/protocols/resilience/checkpointing/properties/money-conserved.ts';
+import { outputOnce } from '../../../../src/protocols/resilience/checkpointing/properties/output-once.ts';
+import { paymentsArrive } from '../../../../src/protocols/resilience/checkpointing/properties/payments-arrive.ts';
+import { FakeWorld, id, Trial } from '../../../core/checkers/fake-world.ts';
+import { type Event, judgeWindow } from '../../../core/checkers/liveness-trial.ts';
 
 /** Two processes, each with a balance of 100. */
 class Payments extends Trial {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Outline, recoveryLine } from '../../../../src/protocols/resilience/checkpointing/checkpoint.js';
+import { type Outline, recoveryLine } from '../../../../src/protocols/resilience/checkpointing/checkpoint.ts';
 
 const PROCESSES = [0, 1, 2];
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runSeed } from '../../../../src/core/runner/run.js';
-import { scenariosOf } from '../../../core/runner/scenario-of.js';
+import { runSeed } from '../../../../src/core/runner/run.ts';
+import { scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 it.each([
   ['round-robin', 1 / 3],

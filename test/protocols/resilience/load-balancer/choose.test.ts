@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../src/core/sim/message.js';
-import { randomStream } from '../../../../src/core/sim/random/random.js';
-import { type Candidate, choose, setShares } from '../../../../src/protocols/resilience/load-balancer/choose.js';
-import type { LoadBalancerOptions } from '../../../../src/protocols/resilience/load-balancer/options.js';
+import type { NodeId } from '../../../../src/core/sim/message.ts';
+import { randomStream } from '../../../../src/core/sim/random/random.ts';
+import { type Candidate, choose, setShares } from '../../../../src/protocols/resilience/load-balancer/choose.ts';
+import type { LoadBalancerOptions } from '../../../../src/protocols/resilience/load-balancer/options.ts';
 
 function server(
   node: number,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PropertyDefinition } from '../../../../src/core/checkers/property.js';
-import { neverAllEjected } from '../../../../src/protocols/resilience/load-balancer/properties/never-all-ejected.js';
-import { servedOnce } from '../../../../src/protocols/resilience/load-balancer/properties/served-once.js';
-import { FakeWorld, Trial } from '../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
+import { neverAllEjected } from '../../../../src/protocols/resilience/load-balancer/properties/never-all-ejected.ts';
+import { servedOnce } from '../../../../src/protocols/resilience/load-balancer/properties/served-once.ts';
+import { FakeWorld, Trial } from '../../../core/checkers/fake-world.ts';
 
 const BALANCER = 0;
 const SERVER = 1;

@@ -1,5 +1,5 @@
-import { defineProtocol, type Handlers, Node, type NodeId } from '../../../../src/api/index.js';
-import { type Answer, type Ask, RegisterClient } from './register-client.js';
+import { defineProtocol, type Handlers, Node, type NodeId } from '../../../../src/api/index.ts';
+import { type Answer, type Ask, RegisterClient } from './register-client.ts';
 
 /** A register on one server, as in Stateright's examples (single-copy-register.rs). */
 class Server extends Node<Answer> implements Handlers<Ask> {

@@ -1,4 +1,4 @@
-import { type Handlers, Node, type NodeId } from '../../../../src/api/index.js';
+import { type Handlers, Node, type NodeId } from '../../../../src/api/index.ts';
 
 export type Ask =
   | { readonly type: 'Put'; readonly request: number; readonly value: string }

@@ -1,5 +1,5 @@
-import { defineProtocol, type Handlers, Node, type NodeId } from '../../../../src/api/index.js';
-import { type Answer, type Ask, RegisterClient } from './register-client.js';
+import { defineProtocol, type Handlers, Node, type NodeId } from '../../../../src/api/index.ts';
+import { type Answer, type Ask, RegisterClient } from './register-client.ts';
 
 type Ballot = readonly [round: number, leader: number];
 

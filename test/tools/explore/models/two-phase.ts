@@ -1,4 +1,4 @@
-import { defineProtocol, type Handlers, Node, type NodeId, type Timeouts } from '../../../../src/api/index.js';
+import { defineProtocol, type Handlers, Node, type NodeId, type Timeouts } from '../../../../src/api/index.ts';
 
 type Message = { readonly type: 'Prepared' } | { readonly type: 'Commit' } | { readonly type: 'Abort' };
 

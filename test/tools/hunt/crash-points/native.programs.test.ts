@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { library, written } from '../../../api/built.js';
-import { splitbrain, temporaryDirectory } from '../../../cli/binary.js';
-import { isSupported } from '../../../programs/native/scenarios.js';
+import { library, written } from '../../../api/built.ts';
+import { splitbrain, temporaryDirectory } from '../../../cli/binary.ts';
+import { isSupported } from '../../../programs/native/scenarios.ts';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.js';
-import type { Shard } from '../../../../src/operations/workers/jobs/seeds/seeds.js';
-import { textOf } from '../../../../src/programs/os/data.js';
-import { FileNames, randomNamesIn } from '../../../../src/tools/hunt/crash-points/file-names.js';
-import { CrashPlan } from '../../../../src/tools/hunt/crash-points/plan.js';
-import type { CrashPoint } from '../../../../src/tools/hunt/crash-points/points.js';
-import { sized } from '../../../size.js';
+import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.ts';
+import type { Shard } from '../../../../src/operations/workers/jobs/seeds/seeds.ts';
+import { textOf } from '../../../../src/programs/os/data.ts';
+import { FileNames, randomNamesIn } from '../../../../src/tools/hunt/crash-points/file-names.ts';
+import { CrashPlan } from '../../../../src/tools/hunt/crash-points/plan.ts';
+import type { CrashPoint } from '../../../../src/tools/hunt/crash-points/points.ts';
+import { sized } from '../../../size.ts';
 
 function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = null) {
   const points = calls.map((call, nth) => {

@@ -5,11 +5,11 @@ import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { library, written } from '../../../api/built.js';
-import { sharedWorker } from '../../../api/shared-worker.js';
-import { sharedDirectoryWith, temporaryDirectory } from '../../../cli/binary.js';
-import { compiled, isSupported } from '../../../programs/native/scenarios.js';
-import { sampled, sized } from '../../../size.js';
+import { library, written } from '../../../api/built.ts';
+import { sharedWorker } from '../../../api/shared-worker.ts';
+import { sharedDirectoryWith, temporaryDirectory } from '../../../cli/binary.ts';
+import { compiled, isSupported } from '../../../programs/native/scenarios.ts';
+import { sampled, sized } from '../../../size.ts';
 
 const pool = sharedWorker();
 

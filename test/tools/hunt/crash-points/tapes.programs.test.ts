@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { withoutPause } from '../../../../src/core/runner/turns.js';
-import { loadSource } from '../../../../src/operations/load/load.js';
-import { Supervisor } from '../../../../src/programs/native/node/tracing/supervisor.js';
-import { FileNames } from '../../../../src/tools/hunt/crash-points/file-names.js';
-import { observedRun, type PointRun, playedRun } from '../../../../src/tools/hunt/crash-points/observed-run.js';
-import { recordOrigin } from '../../../../src/tools/hunt/crash-points/origins.js';
-import { pointsOf } from '../../../../src/tools/hunt/crash-points/points.js';
-import { PointScenarios } from '../../../../src/tools/hunt/crash-points/scenarios.js';
-import { compiled, isSupported } from '../../../programs/native/scenarios.js';
+import { withoutPause } from '../../../../src/core/runner/turns.ts';
+import { loadSource } from '../../../../src/operations/load/load.ts';
+import { Supervisor } from '../../../../src/programs/native/node/tracing/supervisor.ts';
+import { FileNames } from '../../../../src/tools/hunt/crash-points/file-names.ts';
+import { observedRun, type PointRun, playedRun } from '../../../../src/tools/hunt/crash-points/observed-run.ts';
+import { recordOrigin } from '../../../../src/tools/hunt/crash-points/origins.ts';
+import { pointsOf } from '../../../../src/tools/hunt/crash-points/points.ts';
+import { PointScenarios } from '../../../../src/tools/hunt/crash-points/scenarios.ts';
+import { compiled, isSupported } from '../../../programs/native/scenarios.ts';
 
 const FOR_US = 100_000;
 

@@ -1,17 +1,17 @@
 import { basename, dirname, isAbsolute, posix, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { UsageError } from '../../../../core/options/usage-error.js';
-import { customProtocolPath } from '../../../../core/scenario/load.js';
-import { topLevelField } from '../../../../core/scenario/text/scenario-text.js';
-import { locateScenario } from '../../../../io/bundled-paths.js';
-import { forwardSlashes } from '../../../../io/files.js';
-import { packageRoot } from '../../../../io/package-root.js';
-import { parseChanges } from '../../../../operations/load/changes.js';
-import { loadSource, readSources } from '../../../../operations/load/load.js';
-import { carriedProtocol, refuseSecrets } from '../../../../operations/load/player.js';
-import { InvalidScenarioError } from '../../../../operations/load/select.js';
-import { asyncProgramsOf } from '../../../../programs/index.js';
-import type { Example } from '../../../../report/page/shelf.js';
+import { UsageError } from '../../../../core/options/usage-error.ts';
+import { customProtocolPath } from '../../../../core/scenario/load.ts';
+import { topLevelField } from '../../../../core/scenario/text/scenario-text.ts';
+import { locateScenario } from '../../../../io/bundled-paths.ts';
+import { forwardSlashes } from '../../../../io/files.ts';
+import { packageRoot } from '../../../../io/package-root.ts';
+import { parseChanges } from '../../../../operations/load/changes.ts';
+import { loadSource, readSources } from '../../../../operations/load/load.ts';
+import { carriedProtocol, refuseSecrets } from '../../../../operations/load/player.ts';
+import { InvalidScenarioError } from '../../../../operations/load/select.ts';
+import { asyncProgramsOf } from '../../../../programs/index.ts';
+import type { Example } from '../../../../report/page/shelf.ts';
 
 /**
  * Reads scenario files for the playground, together with their protocols. Skips YAML files that are not scenarios, and

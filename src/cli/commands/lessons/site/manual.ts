@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';
-import { packageRoot } from '../../../../io/package-root.js';
-import type { Example } from '../../../../report/page/shelf.js';
-import { escaped, staticPage } from './static-page.js';
+import { packageRoot } from '../../../../io/package-root.ts';
+import type { Example } from '../../../../report/page/shelf.ts';
+import { escaped, staticPage } from './static-page.ts';
 
 const pageOf = (path: string) => path.replace(/\.md$/, '.html');
 

@@ -1,19 +1,19 @@
 import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { UsageError } from '../../../../core/options/usage-error.js';
-import { bundledPaths } from '../../../../io/bundled-paths.js';
-import { packageRoot } from '../../../../io/package-root.js';
-import { makeDirectory, writeFileAtomically } from '../../../../io/sink.js';
-import { playerPage } from '../../../../operations/load/player.js';
-import { pageOf } from '../../../../report/page/opening.js';
-import type { Example, Shelf } from '../../../../report/page/shelf.js';
-import { abstractOf, type Lesson } from '../../../../tools/lessons/lesson.js';
-import { filesOf, lessonFiles } from '../lesson-files.js';
-import { lessonsForPage } from '../lessons-for-page.js';
-import { examplesOf } from './examples.js';
-import { manualPages } from './manual.js';
-import { escaped, staticPage } from './static-page.js';
+import { UsageError } from '../../../../core/options/usage-error.ts';
+import { bundledPaths } from '../../../../io/bundled-paths.ts';
+import { packageRoot } from '../../../../io/package-root.ts';
+import { makeDirectory, writeFileAtomically } from '../../../../io/sink.ts';
+import { playerPage } from '../../../../operations/load/player.ts';
+import { pageOf } from '../../../../report/page/opening.ts';
+import type { Example, Shelf } from '../../../../report/page/shelf.ts';
+import { abstractOf, type Lesson } from '../../../../tools/lessons/lesson.ts';
+import { filesOf, lessonFiles } from '../lesson-files.ts';
+import { lessonsForPage } from '../lessons-for-page.ts';
+import { examplesOf } from './examples.ts';
+import { manualPages } from './manual.ts';
+import { escaped, staticPage } from './static-page.ts';
 
 /** Marks a page that a later run may replace. */
 const SIGNATURE = '<meta name="generator" content="splitbrain learn --site">';

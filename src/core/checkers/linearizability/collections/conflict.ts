@@ -1,9 +1,9 @@
-import { valueText } from '../../../models/exact-json.js';
-import { isArray } from '../../../models/json.js';
-import type { Json, Model } from '../../../models/model.js';
-import type { Kind } from '../kinds.js';
-import type { ObjectHistory } from '../object-history.js';
-import { ValueNumbers } from '../value-numbers.js';
+import { valueText } from '../../../models/exact-json.ts';
+import { isArray } from '../../../models/json.ts';
+import type { Json, Model } from '../../../models/model.ts';
+import type { Kind } from '../kinds.ts';
+import type { ObjectHistory } from '../object-history.ts';
+import { ValueNumbers } from '../value-numbers.ts';
 
 /**
  * The checker looks for a single faulty value only in lists of at least this length, because shorter lists are easy to

@@ -1,9 +1,9 @@
-import type { Json, Model } from '../../../models/model.js';
-import type { Kind } from '../kinds.js';
-import type { States } from '../states.js';
-import { LongLog } from './long-log.js';
-import { LongQueue } from './long-queue.js';
-import { LongSet } from './long-set.js';
+import type { Json, Model } from '../../../models/model.ts';
+import type { Kind } from '../kinds.ts';
+import type { States } from '../states.ts';
+import { LongLog } from './long-log.ts';
+import { LongQueue } from './long-queue.ts';
+import { LongSet } from './long-set.ts';
 
 /**
  * If a history has at least this many distinct operation kinds, storing a full copy of each state takes too much

@@ -1,8 +1,8 @@
-import { isArray } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import type { Kind } from '../kinds.js';
-import { ILLEGAL, type States } from '../states.js';
-import { Sequences } from './sequences.js';
+import { isArray } from '../../../models/json.ts';
+import type { Json } from '../../../models/model.ts';
+import type { Kind } from '../kinds.ts';
+import { ILLEGAL, type States } from '../states.ts';
+import { Sequences } from './sequences.ts';
 
 const UNKNOWN = -2;
 

@@ -1,8 +1,8 @@
-import type { Json } from '../../../models/model.js';
-import type { Kind } from '../kinds.js';
-import { ILLEGAL, type States } from '../states.js';
-import { PairNumbers } from './pair-numbers.js';
-import { EMPTY, Sequences } from './sequences.js';
+import type { Json } from '../../../models/model.ts';
+import type { Kind } from '../kinds.ts';
+import { ILLEGAL, type States } from '../states.ts';
+import { PairNumbers } from './pair-numbers.ts';
+import { EMPTY, Sequences } from './sequences.ts';
 
 /**
  * Represents queue states compactly, for histories that contain many operations. A state consists of the sequence of

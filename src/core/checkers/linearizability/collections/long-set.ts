@@ -1,10 +1,10 @@
-import { Column } from '../../../models/column.js';
-import { isArray } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import { scramble } from '../hash-json.js';
-import type { Kind } from '../kinds.js';
-import { ILLEGAL, type States } from '../states.js';
-import { ValueNumbers } from '../value-numbers.js';
+import { Column } from '../../../models/column.ts';
+import { isArray } from '../../../models/json.ts';
+import type { Json } from '../../../models/model.ts';
+import { scramble } from '../hash-json.ts';
+import type { Kind } from '../kinds.ts';
+import { ILLEGAL, type States } from '../states.ts';
+import { ValueNumbers } from '../value-numbers.ts';
 
 /** A three-word hash that identifies a set (see ZobristKeys). */
 type Name = readonly [number, number, number];

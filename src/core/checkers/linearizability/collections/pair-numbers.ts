@@ -1,5 +1,5 @@
-import { Column } from '../../../models/column.js';
-import { scramble } from '../hash-json.js';
+import { Column } from '../../../models/column.ts';
+import { scramble } from '../hash-json.ts';
 
 /** Assigns consecutive IDs, starting at 0, to distinct pairs of integers. Each pair takes 16 to 24 bytes. */
 export class PairNumbers {

@@ -1,7 +1,7 @@
-import { Column } from '../../../models/column.js';
-import type { Json } from '../../../models/model.js';
-import { ValueNumbers } from '../value-numbers.js';
-import { PairNumbers } from './pair-numbers.js';
+import { Column } from '../../../models/column.ts';
+import type { Json } from '../../../models/model.ts';
+import { ValueNumbers } from '../value-numbers.ts';
+import { PairNumbers } from './pair-numbers.ts';
 
 /** The ID of the empty sequence. */
 export const EMPTY = 0;

@@ -1,13 +1,13 @@
-import { isArray } from '../../../models/json.js';
-import type { Json, Model } from '../../../models/model.js';
-import { register } from '../../../models/register.js';
-import { Interner } from '../interner.js';
-import type { Kind, Kinds } from '../kinds.js';
-import { NOTHING, type ObjectHistory } from '../object-history.js';
-import { SearchPortfolio } from '../search/search-portfolio.js';
-import { Transitions } from '../transitions.js';
-import { hasNoOrder } from './has-no-order.js';
-import { BOUND, FREED, OMITTED, restrict } from './restrict.js';
+import { isArray } from '../../../models/json.ts';
+import type { Json, Model } from '../../../models/model.ts';
+import { register } from '../../../models/register.ts';
+import { Interner } from '../interner.ts';
+import type { Kind, Kinds } from '../kinds.ts';
+import { NOTHING, type ObjectHistory } from '../object-history.ts';
+import { SearchPortfolio } from '../search/search-portfolio.ts';
+import { Transitions } from '../transitions.ts';
+import { hasNoOrder } from './has-no-order.ts';
+import { BOUND, FREED, OMITTED, restrict } from './restrict.ts';
 
 /**
  * The step budgets for the whole minimization and for a single trial. Both budgets grow with the length of the history,

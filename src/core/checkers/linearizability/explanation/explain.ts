@@ -1,14 +1,14 @@
-import { whoIs } from '../../../base/text/process-names.js';
-import { keepingContents } from '../../../models/json.js';
-import type { Model } from '../../../models/model.js';
-import { isBuiltIn } from '../../../models/origin.js';
-import { type History, momentOf } from '../../../workloads/history.js';
-import type { Kinds } from '../kinds.js';
-import { NOTHING, type ObjectHistory } from '../object-history.js';
-import type { LinearizabilityOptions, LinearizabilityViolation } from '../result.js';
-import type { Transitions } from '../transitions.js';
-import type { FailedSearch } from './locate.js';
-import { describeCall, describeReturn, describeStates, MOST_STATES, type Say, sayAll } from './wording.js';
+import { whoIs } from '../../../base/text/process-names.ts';
+import { keepingContents } from '../../../models/json.ts';
+import type { Model } from '../../../models/model.ts';
+import { isBuiltIn } from '../../../models/origin.ts';
+import { type History, momentOf } from '../../../workloads/history.ts';
+import type { Kinds } from '../kinds.ts';
+import { NOTHING, type ObjectHistory } from '../object-history.ts';
+import type { LinearizabilityOptions, LinearizabilityViolation } from '../result.ts';
+import type { Transitions } from '../transitions.ts';
+import type { FailedSearch } from './locate.ts';
+import { describeCall, describeReturn, describeStates, MOST_STATES, type Say, sayAll } from './wording.ts';
 
 /**
  * Describes the earliest return that cannot be linearized on a failing object.

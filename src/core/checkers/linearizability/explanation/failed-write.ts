@@ -1,7 +1,7 @@
-import { canonicalText, isArray } from '../../../models/json.js';
-import type { Json, Model } from '../../../models/model.js';
-import type { History, HistoryEvent } from '../../../workloads/history.js';
-import type { LinearizabilityViolation } from '../result.js';
+import { canonicalText, isArray } from '../../../models/json.ts';
+import type { Json, Model } from '../../../models/model.ts';
+import type { History, HistoryEvent } from '../../../workloads/history.ts';
+import type { LinearizabilityViolation } from '../result.ts';
 
 /** The event indexes of a write that ended as `fail`. */
 export interface FailedWrite {

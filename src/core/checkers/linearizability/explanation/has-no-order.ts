@@ -1,4 +1,4 @@
-import type { SearchPortfolio } from '../search/search-portfolio.js';
+import type { SearchPortfolio } from '../search/search-portfolio.ts';
 
 /** The memory limit of one trial, in bytes. */
 const TRIAL_MEMORY = 64 * 2 ** 20;

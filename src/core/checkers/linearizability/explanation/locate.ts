@@ -1,12 +1,12 @@
-import { NOTHING, type ObjectHistory } from '../object-history.js';
-import { Frontier } from '../search/frontier.js';
-import { foresees } from '../search/lookahead.js';
-import type { Blocked } from '../search/search.js';
-import { SearchPortfolio } from '../search/search-portfolio.js';
-import { statesAfterOne, statesAtEnd } from '../states-at-end.js';
-import type { Transitions } from '../transitions.js';
-import { hasNoOrder } from './has-no-order.js';
-import { restrict } from './restrict.js';
+import { NOTHING, type ObjectHistory } from '../object-history.ts';
+import { Frontier } from '../search/frontier.ts';
+import { foresees } from '../search/lookahead.ts';
+import type { Blocked } from '../search/search.ts';
+import { SearchPortfolio } from '../search/search-portfolio.ts';
+import { statesAfterOne, statesAtEnd } from '../states-at-end.ts';
+import type { Transitions } from '../transitions.ts';
+import { hasNoOrder } from './has-no-order.ts';
+import { restrict } from './restrict.ts';
 
 /**
  * The step budget of one trial. The budget grows with the length of the history, so that a long history can still be

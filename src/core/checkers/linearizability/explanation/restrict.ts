@@ -1,4 +1,4 @@
-import { NEVER, NOTHING, type ObjectHistory } from '../object-history.js';
+import { NEVER, NOTHING, type ObjectHistory } from '../object-history.ts';
 
 /** The operation keeps its constraints. */
 export const BOUND = 0;

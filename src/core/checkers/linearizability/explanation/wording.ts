@@ -1,8 +1,8 @@
-import { shortenedApart } from '../../../base/text/shorten.js';
-import { valueText } from '../../../models/exact-json.js';
-import type { Json } from '../../../models/model.js';
-import type { HistoryEvent } from '../../../workloads/history.js';
-import type { Expectation } from '../kinds.js';
+import { shortenedApart } from '../../../base/text/shorten.ts';
+import { valueText } from '../../../models/exact-json.ts';
+import type { Json } from '../../../models/model.ts';
+import type { HistoryEvent } from '../../../workloads/history.ts';
+import type { Expectation } from '../kinds.ts';
 
 const LONGEST_VALUE = 60;
 /** Further states are listed only while the list has at most this many characters. */

@@ -1,7 +1,7 @@
-import { scramble } from '../hash-json.js';
-import type { CrashedPaths } from './crashed-paths.js';
-import type { Layout } from './layout.js';
-import type { OpenOperations } from './open-operations.js';
+import { scramble } from '../hash-json.ts';
+import type { CrashedPaths } from './crashed-paths.ts';
+import type { Layout } from './layout.ts';
+import type { OpenOperations } from './open-operations.ts';
 
 /** The sentinel that is stored in place of a configuration's state once another configuration dominates it. */
 export const DOMINATED = -1;

@@ -1,6 +1,6 @@
-import { scramble } from '../hash-json.js';
-import { ILLEGAL, type Transitions } from '../transitions.js';
-import type { Layout } from './layout.js';
+import { scramble } from '../hash-json.ts';
+import { ILLEGAL, type Transitions } from '../transitions.ts';
+import type { Layout } from './layout.ts';
 
 /**
  * The maximum number of path endpoints that may be reached from one starting state. Above this limit, the search gives

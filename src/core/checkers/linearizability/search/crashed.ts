@@ -1,4 +1,4 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
 
 /**
  * A class of identical operations that never returned. These operations are interchangeable, so it is enough to count

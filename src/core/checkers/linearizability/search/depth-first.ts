@@ -1,14 +1,14 @@
-import type { ObjectHistory } from '../object-history.js';
-import { ILLEGAL, type Transitions } from '../transitions.js';
-import { EntryList } from './entry-list.js';
-import { type Layout, layoutOf } from './layout.js';
-import { NO_READ, nextReads } from './lookahead.js';
-import { type QueueOrder, queueOrder } from './queue-order.js';
-import { type Blocked, type Search, type SearchVerdict, STATES_KEPT } from './search.js';
-import { earlierTwins } from './twins.js';
-import { Visited } from './visited.js';
-import { WordBlock } from './word-block.js';
-import { type ZobristKeys, zobristKeys } from './zobrist.js';
+import type { ObjectHistory } from '../object-history.ts';
+import { ILLEGAL, type Transitions } from '../transitions.ts';
+import { EntryList } from './entry-list.ts';
+import { type Layout, layoutOf } from './layout.ts';
+import { NO_READ, nextReads } from './lookahead.ts';
+import { type QueueOrder, queueOrder } from './queue-order.ts';
+import { type Blocked, type Search, type SearchVerdict, STATES_KEPT } from './search.ts';
+import { earlierTwins } from './twins.ts';
+import { Visited } from './visited.ts';
+import { WordBlock } from './word-block.ts';
+import { type ZobristKeys, zobristKeys } from './zobrist.ts';
 
 /**
  * The types of choice on the search stack. When the search backtracks, it tries alternatives to live and crashed

@@ -1,5 +1,5 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import type { WordBlock } from './word-block.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import type { WordBlock } from './word-block.ts';
 
 /**
  * An array-based doubly linked list that holds the call and return events of the live operations that are not yet

@@ -1,11 +1,11 @@
-import type { ObjectHistory } from '../object-history.js';
-import { ILLEGAL, type Transitions } from '../transitions.js';
-import { Configurations, DOMINATED } from './configurations.js';
-import type { CrashedPaths, PathEnd } from './crashed-paths.js';
-import type { Derivation } from './derivation.js';
-import type { Layout } from './layout.js';
-import { NO_READ, nextReads } from './lookahead.js';
-import type { OpenOperations } from './open-operations.js';
+import type { ObjectHistory } from '../object-history.ts';
+import { ILLEGAL, type Transitions } from '../transitions.ts';
+import { Configurations, DOMINATED } from './configurations.ts';
+import type { CrashedPaths, PathEnd } from './crashed-paths.ts';
+import type { Derivation } from './derivation.ts';
+import type { Layout } from './layout.ts';
+import { NO_READ, nextReads } from './lookahead.ts';
+import type { OpenOperations } from './open-operations.ts';
 
 /**
  * Computes all successors of a set of configurations, up to the point where the next returning operation has taken

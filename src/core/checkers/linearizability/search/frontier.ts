@@ -1,12 +1,12 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
-import { DOMINATED } from './configurations.js';
-import { CrashedPaths } from './crashed-paths.js';
-import { Derivation } from './derivation.js';
-import { Expansion, isDone } from './expansion.js';
-import { type Layout, layoutOf } from './layout.js';
-import { OpenOperations } from './open-operations.js';
-import { type Blocked, type Search, type SearchVerdict, STATES_KEPT } from './search.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
+import { DOMINATED } from './configurations.ts';
+import { CrashedPaths } from './crashed-paths.ts';
+import { Derivation } from './derivation.ts';
+import { Expansion, isDone } from './expansion.ts';
+import { type Layout, layoutOf } from './layout.ts';
+import { OpenOperations } from './open-operations.ts';
+import { type Blocked, type Search, type SearchVerdict, STATES_KEPT } from './search.ts';
 
 const NOTHING_RETURNS = -1;
 

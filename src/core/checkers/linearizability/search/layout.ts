@@ -1,5 +1,5 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import { type CrashedClass, crashedClasses } from './crashed.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import { type CrashedClass, crashedClasses } from './crashed.ts';
 
 /**
  * The memory layout of a frontier configuration in 32-bit words. It holds the state, a "linearized" bit and a "hidden"

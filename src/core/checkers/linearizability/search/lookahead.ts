@@ -1,5 +1,5 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
 
 /** The sentinel value that indicates that no read is invoked after a given position. */
 export const NO_READ = -1;

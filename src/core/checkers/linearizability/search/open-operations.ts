@@ -1,7 +1,7 @@
-import { NOTHING, type ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
-import type { Layout } from './layout.js';
-import { type QueueOrder, queueOrder } from './queue-order.js';
+import { NOTHING, type ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
+import type { Layout } from './layout.ts';
+import { type QueueOrder, queueOrder } from './queue-order.ts';
 
 /**
  * The operations that are currently in flight and will eventually return. Each operation occupies a slot until it

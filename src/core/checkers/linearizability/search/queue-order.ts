@@ -1,9 +1,9 @@
-import { Column } from '../../../models/column.js';
-import { isArray } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import { Interner } from '../interner.js';
-import { NEVER, NOTHING, type ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
+import { Column } from '../../../models/column.ts';
+import { isArray } from '../../../models/json.ts';
+import type { Json } from '../../../models/model.ts';
+import { Interner } from '../interner.ts';
+import { NEVER, NOTHING, type ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
 
 /**
  * For each operation, a list of the operations that must take effect before it. The lists are stored compactly, at 4

@@ -1,5 +1,5 @@
-import type { Json, Model } from '../../../models/model.js';
-import type { Kind } from '../kinds.js';
+import type { Json, Model } from '../../../models/model.ts';
+import type { Kind } from '../kinds.ts';
 
 /**
  * Returns the set of states that can still grow into the result of some read in the history. A search can merge all

@@ -1,8 +1,8 @@
-import type { ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
-import { type CrashedClass, crashedClasses } from './crashed.js';
-import { Frontier } from './frontier.js';
-import type { Blocked, Search, SearchVerdict } from './search.js';
+import type { ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
+import { type CrashedClass, crashedClasses } from './crashed.ts';
+import { Frontier } from './frontier.ts';
+import type { Blocked, Search, SearchVerdict } from './search.ts';
 
 /**
  * A frontier search that counts crashed operations only when necessary (counterexample-guided abstraction refinement,

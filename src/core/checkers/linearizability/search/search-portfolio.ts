@@ -1,8 +1,8 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import type { Transitions } from '../transitions.js';
-import { DepthFirst } from './depth-first.js';
-import { Refinement } from './refinement.js';
-import type { Blocked, Search } from './search.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import type { Transitions } from '../transitions.ts';
+import { DepthFirst } from './depth-first.ts';
+import { Refinement } from './refinement.ts';
+import type { Blocked, Search } from './search.ts';
 
 export type PortfolioVerdict = 'running' | 'linearizable' | 'not-linearizable' | 'out-of-memory';
 

@@ -1,5 +1,5 @@
-import { NEVER, type ObjectHistory } from '../object-history.js';
-import type { WordBlock } from './word-block.js';
+import { NEVER, type ObjectHistory } from '../object-history.ts';
+import type { WordBlock } from './word-block.ts';
 
 /**
  * For each operation, returns its twin, or -1 if it has none. A twin is an identical, overlapping operation that was

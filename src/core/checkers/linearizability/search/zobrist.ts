@@ -1,4 +1,4 @@
-import { WordBlock } from './word-block.js';
+import { WordBlock } from './word-block.ts';
 
 /**
  * Keys for hashing a set of operations, so that adding or removing an operation costs three XORs (Zobrist 1970). The

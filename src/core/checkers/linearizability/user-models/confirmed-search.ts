@@ -1,11 +1,11 @@
-import type { Model } from '../../../models/model.js';
-import { inheritsHints, isBuiltIn } from '../../../models/origin.js';
-import { isOutcomeOf, type Kind } from '../kinds.js';
-import type { SearchedModel } from '../transitions.js';
-import { exactHash } from './exact-hash.js';
-import { effectOf, notingChangesByReads, refusingMutation } from './guard.js';
-import { HiddenState } from './hidden-state.js';
-import { ModelError } from './model-error.js';
+import type { Model } from '../../../models/model.ts';
+import { inheritsHints, isBuiltIn } from '../../../models/origin.ts';
+import { isOutcomeOf, type Kind } from '../kinds.ts';
+import type { SearchedModel } from '../transitions.ts';
+import { exactHash } from './exact-hash.ts';
+import { effectOf, notingChangesByReads, refusingMutation } from './guard.ts';
+import { HiddenState } from './hidden-state.ts';
+import { ModelError } from './model-error.ts';
 
 /** One search for an order of the operations. */
 export interface Attempt {

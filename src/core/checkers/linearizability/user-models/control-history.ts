@@ -1,8 +1,8 @@
-import type { Json, Model } from '../../../models/model.js';
-import type { History, HistoryEvent } from '../../../workloads/history.js';
-import { readingOf } from '../object-history.js';
-import { pairOperations } from '../pairing.js';
-import { effectOf } from './guard.js';
+import type { Json, Model } from '../../../models/model.ts';
+import type { History, HistoryEvent } from '../../../workloads/history.ts';
+import { readingOf } from '../object-history.ts';
+import { pairOperations } from '../pairing.ts';
+import { effectOf } from './guard.ts';
 
 /**
  * Returns a correct history with the same calls. Unless an operation failed, it takes effect at its last event, and

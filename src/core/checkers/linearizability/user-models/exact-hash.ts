@@ -1,7 +1,7 @@
-import { asJson } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
-import { hashJson, scramble } from '../hash-json.js';
-import { ModelError } from './model-error.js';
+import { asJson } from '../../../models/json.ts';
+import type { Json } from '../../../models/model.ts';
+import { hashJson, scramble } from '../hash-json.ts';
+import { ModelError } from './model-error.ts';
 
 const READABLE = /^\[object (Object|Map|Set|Date|RegExp|\w*Array)\]$/;
 /** A private field is visible only in the source of its class. A private method holds no state. */

@@ -1,7 +1,7 @@
-import type { Effect, Json, Model, Operation } from '../../../models/model.js';
-import { modelWith } from '../../../models/origin.js';
-import { exactHash } from './exact-hash.js';
-import { ModelError } from './model-error.js';
+import type { Effect, Json, Model, Operation } from '../../../models/model.ts';
+import { modelWith } from '../../../models/origin.ts';
+import { exactHash } from './exact-hash.ts';
+import { ModelError } from './model-error.ts';
 
 /** The initial states that `apply` has modified. A later history would start from the wrong state. */
 const spoilt = new WeakMap<object, ModelError>();

@@ -1,7 +1,7 @@
-import { equalJson } from '../../../models/json.js';
-import type { Effect, Json, Model, Operation } from '../../../models/model.js';
-import { modelWith } from '../../../models/origin.js';
-import { exactHash } from './exact-hash.js';
+import { equalJson } from '../../../models/json.ts';
+import type { Effect, Json, Model, Operation } from '../../../models/model.ts';
+import { modelWith } from '../../../models/origin.ts';
+import { exactHash } from './exact-hash.ts';
 
 /** The number of recent operations, and of recent pairs of states, that are tested. */
 const MOST_TESTED = 32;

@@ -1,6 +1,6 @@
-import type { Model, Operation } from '../../../models/model.js';
-import { ignoresKeys, isBuiltIn, modelWith } from '../../../models/origin.js';
-import { ModelError } from './model-error.js';
+import type { Model, Operation } from '../../../models/model.ts';
+import { ignoresKeys, isBuiltIn, modelWith } from '../../../models/origin.ts';
+import { ModelError } from './model-error.ts';
 
 /**
  * A search is much smaller if it can treat equal operations on different keys as interchangeable. This function checks

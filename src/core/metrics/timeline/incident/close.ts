@@ -1,9 +1,9 @@
-import type { Microseconds } from '../../../sim/message.js';
-import { lengthOf, NEVER, type Period, totalOf } from '../periods.js';
-import type { Fault } from '../timeline.js';
-import type { Vacancy } from '../vacancies.js';
-import { lastsUntil, type OpenIncident } from './open-incident.js';
-import { lastAnswerUsOf } from './steps.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import { lengthOf, NEVER, type Period, totalOf } from '../periods.ts';
+import type { Fault } from '../timeline.ts';
+import type { Vacancy } from '../vacancies.ts';
+import { lastsUntil, type OpenIncident } from './open-incident.ts';
+import { lastAnswerUsOf } from './steps.ts';
 
 /** A fault, and those that began before the service had recovered from it. */
 export interface Incident {

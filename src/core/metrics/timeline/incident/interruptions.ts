@@ -1,9 +1,9 @@
 // The recovery is an incident's longest interruption, which need not be the wait for the first answer. `../incidents.ts`
 // states what the histories in the comments have in common.
 
-import type { LongestDegradedPeriod } from '../degraded-period.js';
-import { lengthOf, longestOf, merged, overlapping, type Period, partOf } from '../periods.js';
-import type { Symptoms } from './symptoms.js';
+import type { LongestDegradedPeriod } from '../degraded-period.ts';
+import { lengthOf, longestOf, merged, overlapping, type Period, partOf } from '../periods.ts';
+import type { Symptoms } from './symptoms.ts';
 
 /** Returns periods in which the service was interrupted. None of them may start before `recoverySoFar` does. */
 type Interruptions = (symptoms: Symptoms) => readonly Period[];

@@ -1,8 +1,8 @@
 // Measures `unavailability`, the longest single stall of an incident. Nothing here affects `recovery-time`.
 
-import { lengthOf, longestOf, overlapping, type Period } from '../periods.js';
-import type { OpenIncident } from './open-incident.js';
-import type { Symptoms } from './symptoms.js';
+import { lengthOf, longestOf, overlapping, type Period } from '../periods.ts';
+import type { OpenIncident } from './open-incident.ts';
+import type { Symptoms } from './symptoms.ts';
 
 /** Returns the longest stall of an incident whose recovery already includes the step. */
 export function longestStallAfter(symptoms: Symptoms, incident: OpenIncident): Period {

@@ -1,10 +1,10 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { Service } from '../../availability/service.js';
-import { LongestDegradedPeriod } from '../degraded-period.js';
-import type { Disturbances } from '../disturbances.js';
-import { clipped, type Period } from '../periods.js';
-import type { Step } from './steps.js';
-import type { Symptoms } from './symptoms.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Service } from '../../availability/service.ts';
+import { LongestDegradedPeriod } from '../degraded-period.ts';
+import type { Disturbances } from '../disturbances.ts';
+import { clipped, type Period } from '../periods.ts';
+import type { Step } from './steps.ts';
+import type { Symptoms } from './symptoms.ts';
 
 /** An incident that further faults may join. Its figures cover the steps so far. */
 export interface OpenIncident {

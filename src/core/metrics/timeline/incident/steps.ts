@@ -1,9 +1,9 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { Service } from '../../availability/service.js';
-import { overlapping, type Period } from '../periods.js';
-import { type Probe, type ProbeFrom, probesOf } from '../probes.js';
-import type { Fault } from '../timeline.js';
-import type { Vacancy } from '../vacancies.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Service } from '../../availability/service.ts';
+import { overlapping, type Period } from '../periods.ts';
+import { type Probe, type ProbeFrom, probesOf } from '../probes.ts';
+import type { Fault } from '../timeline.ts';
+import type { Vacancy } from '../vacancies.ts';
 
 /** The time from the start of one fault to the start of the next, or to the end of the run. */
 export interface Step extends Period {

@@ -1,8 +1,8 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { Service } from '../../availability/service.js';
-import type { Disturbances } from '../disturbances.js';
-import { lengthOf, overlapping, type Period, partOf } from '../periods.js';
-import type { Step } from './steps.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Service } from '../../availability/service.ts';
+import type { Disturbances } from '../disturbances.ts';
+import { lengthOf, overlapping, type Period, partOf } from '../periods.ts';
+import type { Step } from './steps.ts';
 
 /** What the clients saw in one step of an incident. The exceptions read only this. */
 export interface Symptoms {

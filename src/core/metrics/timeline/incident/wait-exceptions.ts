@@ -1,9 +1,9 @@
 // The cases in which clients have not simply waited from the fault to the first answer. `../incidents.ts` states what
 // the histories in the comments have in common.
 
-import type { Microseconds } from '../../../sim/message.js';
-import type { Period } from '../periods.js';
-import type { Symptoms } from './symptoms.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Period } from '../periods.ts';
+import type { Symptoms } from './symptoms.ts';
 
 export interface AnswerWait extends Period {
   /** The time without a request, which the wait leaves out by ending that much before its answer. */

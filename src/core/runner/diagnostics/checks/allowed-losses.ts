@@ -1,9 +1,9 @@
-import { plural } from '../../../base/text/quantities.js';
-import { stopsNodes } from '../../../faults/traits.js';
-import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
-import { totalOf } from '../../../metrics/statistics/statistics.js';
-import { seedCount } from '../../sweep/wording.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { plural } from '../../../base/text/quantities.ts';
+import { stopsNodes } from '../../../faults/traits.ts';
+import { LOST_WRITES } from '../../../metrics/availability/lost-writes.ts';
+import { totalOf } from '../../../metrics/statistics/statistics.ts';
+import { seedCount } from '../../sweep/wording.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'not-covered'> {
   readonly lost: number;

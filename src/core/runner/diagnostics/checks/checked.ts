@@ -1,5 +1,5 @@
-import type { CheckTotals } from '../../sweep/check-totals.js';
-import type { Totals } from '../rule.js';
+import type { CheckTotals } from '../../sweep/check-totals.ts';
+import type { Totals } from '../rule.ts';
 
 /** The outcome of the checks of a sweep or a hunt. */
 export interface Checked extends Pick<Totals, 'scenario' | 'hasVerdict' | 'idleDefaults'> {

@@ -1,7 +1,7 @@
-import type { FactTally } from '../../sweep/fact-totals.js';
-import { IN_REASON } from '../../verdict/facts.js';
-import { isStop } from '../../verdict/seed-facts.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import type { FactTally } from '../../sweep/fact-totals.ts';
+import { IN_REASON } from '../../verdict/facts.ts';
+import { isStop } from '../../verdict/seed-facts.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 export interface FactOfSeeds extends Finding {
   readonly tally: FactTally;

@@ -1,7 +1,7 @@
-import { oneLeader } from '../../../checkers/liveness/one-leader.js';
-import { losesAtRandom } from '../../../scenario/loses-messages.js';
-import { hasDeadline } from '../../../scenario/sections/eventually.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { oneLeader } from '../../../checkers/liveness/one-leader.ts';
+import { losesAtRandom } from '../../../scenario/loses-messages.ts';
+import { hasDeadline } from '../../../scenario/sections/eventually.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'needed-more-time'> {
   readonly property: string;

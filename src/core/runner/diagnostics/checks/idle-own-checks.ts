@@ -1,7 +1,7 @@
-import { isWrittenByUser } from '../../checks/check-traits.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
-import { type Checked, haveAllPassed } from './checked.js';
+import { isWrittenByUser } from '../../checks/check-traits.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { type Checked, haveAllPassed } from './checked.ts';
 
 interface Found extends Finding<'idle-check' | 'idle-own-check'> {
   readonly name: string;

@@ -1,7 +1,7 @@
-import type { CheckTotals } from '../../sweep/check-totals.js';
-import type { SeedTally } from '../../sweep/seed-tally.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import type { CheckTotals } from '../../sweep/check-totals.ts';
+import type { SeedTally } from '../../sweep/seed-tally.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Input extends Pick<Totals, 'scenario' | 'scope'> {
   readonly seeds: { readonly run: number };

@@ -1,11 +1,11 @@
-import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { needsHistory } from '../../checks/check-traits.js';
-import { isOptional, operationsOf, reportingRoles, total } from '../../checks/examined.js';
-import type { ProgramEnd } from '../../run-result.js';
-import { IN_REASON, NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule, Wording, WordingContext } from '../rule.js';
-import { type Checked, haveAllPassed } from './checked.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { needsHistory } from '../../checks/check-traits.ts';
+import { isOptional, operationsOf, reportingRoles, total } from '../../checks/examined.ts';
+import type { ProgramEnd } from '../../run-result.ts';
+import { IN_REASON, NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule, Wording, WordingContext } from '../rule.ts';
+import { type Checked, haveAllPassed } from './checked.ts';
 
 type Found = Finding &
   (

@@ -1,5 +1,5 @@
-import { groupedByReason, lineText, type UncheckedGroup } from '../../../verdicts/unchecked.js';
-import type { Finding, Rule } from '../rule.js';
+import { groupedByReason, lineText, type UncheckedGroup } from '../../../verdicts/unchecked.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'not-checked'> {
   readonly group: UncheckedGroup;

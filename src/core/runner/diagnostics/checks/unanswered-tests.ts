@@ -1,6 +1,6 @@
-import { IN_REASON } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
-import { type Checked, haveAllPassed } from './checked.js';
+import { IN_REASON } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { type Checked, haveAllPassed } from './checked.ts';
 
 interface Found extends Finding<'idle-check'> {
   readonly why: string;

@@ -1,6 +1,6 @@
-import { lacksWorkload } from '../../checks/fitting-model.js';
-import type { Finding, Rule } from '../rule.js';
-import { type Checked, haveAllPassed } from './checked.js';
+import { lacksWorkload } from '../../checks/fitting-model.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { type Checked, haveAllPassed } from './checked.ts';
 
 type Found = Finding<'not-covered'>;
 

@@ -1,8 +1,8 @@
-import type { FactTally } from '../../sweep/fact-totals.js';
-import { whichSeeds } from '../../sweep/wording.js';
-import { IN_REASON } from '../../verdict/facts.js';
-import { isUndecided } from '../../verdict/seed-facts.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import type { FactTally } from '../../sweep/fact-totals.ts';
+import { whichSeeds } from '../../sweep/wording.ts';
+import { IN_REASON } from '../../verdict/facts.ts';
+import { isUndecided } from '../../verdict/seed-facts.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding {
   /** These checks are undecided in the same seeds, and for the same reason. */

@@ -1,4 +1,4 @@
-import type { Finding, Rule, Totals } from '../rule.js';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'not-covered'> {
   readonly property: string;

@@ -1,9 +1,9 @@
-import { whyUnfinished } from '../../checks/unfinished-test.js';
-import type { CheckTotals } from '../../sweep/check-totals.js';
-import type { UnfinishedSeeds } from '../../sweep/test-totals.js';
-import { whichSeeds } from '../../sweep/wording.js';
-import { IN_REASON } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
+import { whyUnfinished } from '../../checks/unfinished-test.ts';
+import type { CheckTotals } from '../../sweep/check-totals.ts';
+import type { UnfinishedSeeds } from '../../sweep/test-totals.ts';
+import { whichSeeds } from '../../sweep/wording.ts';
+import { IN_REASON } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'test-unfinished'> {
   readonly unfinished: UnfinishedSeeds;

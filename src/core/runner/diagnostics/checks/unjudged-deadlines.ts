@@ -1,5 +1,5 @@
-import { checkedEntriesOf } from '../../checks/checked-entries.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { checkedEntriesOf } from '../../checks/checked-entries.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'unjudged-deadlines'> {
   readonly title: string;

@@ -1,6 +1,6 @@
-import { areSiblings, isHealthyDrill } from '../../sweep/control-variants.js';
-import { inapplicableIn } from '../../sweep/drill-checks.js';
-import type { Finding, Rule } from '../rule.js';
+import { areSiblings, isHealthyDrill } from '../../sweep/control-variants.ts';
+import { inapplicableIn } from '../../sweep/drill-checks.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'idle-check'> {
   readonly name: string;

@@ -1,13 +1,13 @@
-import type { FaultEntry } from '../../../faults/fault.js';
-import { stopsNodes } from '../../../faults/traits.js';
-import { pause } from '../../../faults/verbs/pause.js';
-import { DECISION_TIME } from '../../../metrics/protocol/ballots.js';
-import { isControl } from '../../sweep/control-variants.js';
-import { firedInVain } from '../../sweep/fired.js';
-import { entryInWords } from '../../sweep/wording.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
-import { type Firings, startedAfterDecision } from './firings.js';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { stopsNodes } from '../../../faults/traits.ts';
+import { pause } from '../../../faults/verbs/pause.ts';
+import { DECISION_TIME } from '../../../metrics/protocol/ballots.ts';
+import { isControl } from '../../sweep/control-variants.ts';
+import { firedInVain } from '../../sweep/fired.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { type Firings, startedAfterDecision } from './firings.ts';
 
 interface Found extends Finding<'idle-fault' | 'late-fault' | 'figure-misleads'> {
   readonly late: readonly FaultEntry[];

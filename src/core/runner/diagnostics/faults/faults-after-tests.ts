@@ -1,8 +1,8 @@
-import type { FaultEntry } from '../../../faults/fault.js';
-import { stopsNodes } from '../../../faults/traits.js';
-import { entryInWords } from '../../sweep/wording.js';
-import type { Finding, Rule } from '../rule.js';
-import type { Firings } from './firings.js';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { stopsNodes } from '../../../faults/traits.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import type { Finding, Rule } from '../rule.ts';
+import type { Firings } from './firings.ts';
 
 interface Found extends Finding<'untested-faults' | 'late-fault'> {
   readonly entry: FaultEntry | 'nemesis';

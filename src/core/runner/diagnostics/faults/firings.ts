@@ -1,10 +1,10 @@
 // What the rules about faults share. A scenario whose faults did nothing has not tested what its author meant.
-import type { FaultEntry } from '../../../faults/fault.js';
-import { ballotsUnder } from '../../checks/decision-watch.js';
-import type { ExaminedTotals } from '../../sweep/examined-totals.js';
-import type { Fired } from '../../sweep/fired.js';
-import { seedCount } from '../../sweep/wording.js';
-import type { Totals } from '../rule.js';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { ballotsUnder } from '../../checks/decision-watch.ts';
+import type { ExaminedTotals } from '../../sweep/examined-totals.ts';
+import type { Fired } from '../../sweep/fired.ts';
+import { seedCount } from '../../sweep/wording.ts';
+import type { Totals } from '../rule.ts';
 
 /** A hunt applies these rules too, to the faults that the user wrote. */
 export interface Firings extends Pick<Totals, 'scenario' | 'neverFired' | 'hasVerdict' | 'swept'> {

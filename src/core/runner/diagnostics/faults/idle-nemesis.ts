@@ -1,9 +1,9 @@
-import type { NemesisEntry } from '../../../faults/fault.js';
-import { hadEffect } from '../../sweep/fired.js';
-import { entryInWords } from '../../sweep/wording.js';
-import type { Finding, Rule } from '../rule.js';
-import { anySeed, type Firings } from './firings.js';
-import { byChance, ENOUGH_SEEDS, firedNemesis, isForbidden, RUN_MORE_SEEDS, whyForbidden } from './nemesis.js';
+import type { NemesisEntry } from '../../../faults/fault.ts';
+import { hadEffect } from '../../sweep/fired.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { anySeed, type Firings } from './firings.ts';
+import { byChance, ENOUGH_SEEDS, firedNemesis, isForbidden, RUN_MORE_SEEDS, whyForbidden } from './nemesis.ts';
 
 type Found = Finding<'empty-nemesis' | 'idle-fault' | 'weak-nemesis' | 'idle-by-chance'> &
   (

@@ -1,12 +1,12 @@
-import { expectedEffects } from '../../../faults/effects.js';
-import type { FaultEntry } from '../../../faults/fault.js';
-import { deploy } from '../../../faults/verbs/deploy.js';
-import { isControl } from '../../sweep/control-variants.js';
-import { firedInVain } from '../../sweep/fired.js';
-import { entryInWords } from '../../sweep/wording.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
-import { anySeed, type Firings, MOVE_OR_REMOVE, startedAfterDecision } from './firings.js';
+import { expectedEffects } from '../../../faults/effects.ts';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { deploy } from '../../../faults/verbs/deploy.ts';
+import { isControl } from '../../sweep/control-variants.ts';
+import { firedInVain } from '../../sweep/fired.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { anySeed, type Firings, MOVE_OR_REMOVE, startedAfterDecision } from './firings.ts';
 
 interface Found extends Finding<'idle-fault' | 'control-fault'> {
   readonly entry: FaultEntry;

@@ -1,10 +1,10 @@
-import type { NemesisEntry } from '../../../faults/fault.js';
-import { faultOf } from '../../../faults/traits.js';
-import { byzantine } from '../../../faults/verbs/byzantine.js';
-import { hadEffect } from '../../sweep/fired.js';
-import type { Finding, Rule } from '../rule.js';
-import type { Firings } from './firings.js';
-import { byChance, ENOUGH_SEEDS, firedNemesis, isForbidden, memberNames, RUN_MORE_SEEDS } from './nemesis.js';
+import type { NemesisEntry } from '../../../faults/fault.ts';
+import { faultOf } from '../../../faults/traits.ts';
+import { byzantine } from '../../../faults/verbs/byzantine.ts';
+import { hadEffect } from '../../sweep/fired.ts';
+import type { Finding, Rule } from '../rule.ts';
+import type { Firings } from './firings.ts';
+import { byChance, ENOUGH_SEEDS, firedNemesis, isForbidden, memberNames, RUN_MORE_SEEDS } from './nemesis.ts';
 
 type Found = Finding<'weak-nemesis'> | (Finding<'idle-fault' | 'idle-by-chance'> & { readonly entry: NemesisEntry });
 

@@ -1,9 +1,9 @@
-import { stopsNodes } from '../../../faults/traits.js';
-import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
-import type { Firings } from './firings.js';
+import { stopsNodes } from '../../../faults/traits.ts';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
+import type { Firings } from './firings.ts';
 import {
   byChance,
   ENOUGH_SEEDS,
@@ -12,7 +12,7 @@ import {
   memberNames,
   RUN_MORE_SEEDS,
   whyForbidden,
-} from './nemesis.js';
+} from './nemesis.ts';
 
 interface Found extends Finding<'weak-nemesis' | 'idle-fault' | 'idle-by-chance'> {
   readonly verbs: readonly string[];

@@ -1,9 +1,9 @@
 // What the rules about a nemesis share.
-import type { NemesisEntry, NemesisPlan } from '../../../faults/fault.js';
-import { mayStopOneOf } from '../../../faults/majority-guard.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { drawnFrom } from '../../../scenario/sections/topology.js';
-import type { Firings } from './firings.js';
+import type { NemesisEntry, NemesisPlan } from '../../../faults/fault.ts';
+import { mayStopOneOf } from '../../../faults/majority-guard.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { drawnFrom } from '../../../scenario/sections/topology.ts';
+import type { Firings } from './firings.ts';
 
 /** With fewer seeds, a random fault is too often idle by chance. */
 export const ENOUGH_SEEDS = 10;

@@ -1,6 +1,6 @@
-import { plural } from '../../../base/text/quantities.js';
-import { isTransfer } from '../../../faults/traits.js';
-import type { Finding, Rule } from '../rule.js';
+import { plural } from '../../../base/text/quantities.ts';
+import { isTransfer } from '../../../faults/traits.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'transfer-repeated'> {
   readonly path: string;

@@ -1,10 +1,10 @@
-import type { FaultEntry, NemesisEntry } from '../../../faults/fault.js';
-import { flood } from '../../../faults/verbs/flood.js';
-import { targetOf } from '../../checks/examined.js';
-import { extraLoadOf } from '../../extra-load.js';
-import { entryInWords } from '../../sweep/wording.js';
-import type { Finding, Rule } from '../rule.js';
-import { anySeed, type Firings, MOVE_OR_REMOVE } from './firings.js';
+import type { FaultEntry, NemesisEntry } from '../../../faults/fault.ts';
+import { flood } from '../../../faults/verbs/flood.ts';
+import { targetOf } from '../../checks/examined.ts';
+import { extraLoadOf } from '../../extra-load.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { anySeed, type Firings, MOVE_OR_REMOVE } from './firings.ts';
 
 const REMEDIES = {
   'no-client': "A flood is sent by the first client, so set 'clients: 1'",

@@ -1,7 +1,7 @@
-import { stopsNodes } from '../../../faults/traits.js';
-import type { Finding, Rule } from '../rule.js';
-import type { Firings } from './firings.js';
-import { firedNemesis, memberNames } from './nemesis.js';
+import { stopsNodes } from '../../../faults/traits.ts';
+import type { Finding, Rule } from '../rule.ts';
+import type { Firings } from './firings.ts';
+import { firedNemesis, memberNames } from './nemesis.ts';
 
 interface Found extends Finding<'not-covered'> {
   readonly neverStopped: readonly string[];

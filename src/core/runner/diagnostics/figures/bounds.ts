@@ -1,10 +1,10 @@
 // What the rules about bounds on metrics share.
-import { metricNamed } from '../../../metrics/metric.js';
-import type { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import type { Scope } from '../../../verdicts/table.js';
-import { compareWithBound } from '../../checks/compare-with-bound.js';
-import type { Finding, Totals } from '../rule.js';
+import { metricNamed } from '../../../metrics/metric.ts';
+import type { SampleCounts } from '../../../metrics/statistics/sample-counts.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import type { Scope } from '../../../verdicts/table.ts';
+import { compareWithBound } from '../../checks/compare-with-bound.ts';
+import type { Finding, Totals } from '../rule.ts';
 
 export type Doubt = Finding<'bound-in-doubt' | 'bound-misleads' | 'bound-untested' | 'figure-misleads'>;
 

@@ -1,9 +1,9 @@
-import { span } from '../../../base/text/quantities.js';
-import type { FaultEntry, NemesisEntry } from '../../../faults/fault.js';
-import { MISTAKES } from '../../../metrics/protocol/detectors.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { entryInWords } from '../../sweep/wording.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { span } from '../../../base/text/quantities.ts';
+import type { FaultEntry, NemesisEntry } from '../../../faults/fault.ts';
+import { MISTAKES } from '../../../metrics/protocol/detectors.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import { entryInWords } from '../../sweep/wording.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'beside-failure'> {
   readonly bound: MetricExpectation;

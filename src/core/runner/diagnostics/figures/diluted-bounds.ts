@@ -1,14 +1,14 @@
-import { displayLabel } from '../../../base/text/names.js';
-import { figure } from '../../../base/text/quantities.js';
-import { describeFault } from '../../../faults/describe-fault.js';
-import type { FaultEntry, NemesisEntry } from '../../../faults/fault.js';
-import { metricNamed } from '../../../metrics/metric.js';
-import { boundsOn } from '../../../metrics/statistics/bounds.js';
-import type { Unit } from '../../../metrics/statistics/statistics.js';
-import type { MetricExpectation, Scenario } from '../../../scenario/scenario.js';
-import { compareWithBound } from '../../checks/compare-with-bound.js';
-import type { Rule, Totals } from '../rule.js';
-import { type Doubt, doubtsIn } from './bounds.js';
+import { displayLabel } from '../../../base/text/names.ts';
+import { figure } from '../../../base/text/quantities.ts';
+import { describeFault } from '../../../faults/describe-fault.ts';
+import type { FaultEntry, NemesisEntry } from '../../../faults/fault.ts';
+import { metricNamed } from '../../../metrics/metric.ts';
+import { boundsOn } from '../../../metrics/statistics/bounds.ts';
+import type { Unit } from '../../../metrics/statistics/statistics.ts';
+import type { MetricExpectation, Scenario } from '../../../scenario/scenario.ts';
+import { compareWithBound } from '../../checks/compare-with-bound.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { type Doubt, doubtsIn } from './bounds.ts';
 
 interface FaultGroup {
   readonly entries: readonly (FaultEntry | NemesisEntry)[];

@@ -1,9 +1,9 @@
-import { figure } from '../../../base/text/quantities.js';
-import type { Metric, Sample } from '../../../metrics/metric.js';
-import { boundsOn } from '../../../metrics/statistics/bounds.js';
-import { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
-import { NOT_REACHED } from '../../../metrics/statistics/statistics.js';
-import type { Scenario } from '../../../scenario/scenario.js';
+import { figure } from '../../../base/text/quantities.ts';
+import type { Metric, Sample } from '../../../metrics/metric.ts';
+import { boundsOn } from '../../../metrics/statistics/bounds.ts';
+import { SampleCounts } from '../../../metrics/statistics/sample-counts.ts';
+import { NOT_REACHED } from '../../../metrics/statistics/statistics.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 
 /** Samples that are not part of a metric's statistics, with the seeds of the highest and the lowest. */
 export class ExtraSamples {

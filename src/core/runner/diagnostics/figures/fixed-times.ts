@@ -1,16 +1,16 @@
-import { duration } from '../../../base/text/quantities.js';
-import { asRange } from '../../../base/text/written-durations.js';
-import type { FaultEntry } from '../../../faults/fault.js';
-import { type Metric, metricNamed } from '../../../metrics/metric.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { isFixed, shiftedMetrics } from '../../reruns/shift.js';
-import { startOf } from '../../reruns/stagger.js';
-import type { RunResult, ShiftedRun } from '../../run-result.js';
-import { seedCount } from '../../sweep/wording.js';
-import { IN_REASON } from '../../verdict/facts.js';
-import type { Finding, Rule, Tally, Totals, Wording, WordingContext } from '../rule.js';
-import { boundsBrokenBy, type Doubt, doubtsIn } from './bounds.js';
-import { ExtraSamples, sampleInWords } from './extra-samples.js';
+import { duration } from '../../../base/text/quantities.ts';
+import { asRange } from '../../../base/text/written-durations.ts';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { type Metric, metricNamed } from '../../../metrics/metric.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import { isFixed, shiftedMetrics } from '../../reruns/shift.ts';
+import { startOf } from '../../reruns/stagger.ts';
+import type { RunResult, ShiftedRun } from '../../run-result.ts';
+import { seedCount } from '../../sweep/wording.ts';
+import { IN_REASON } from '../../verdict/facts.ts';
+import type { Finding, Rule, Tally, Totals, Wording, WordingContext } from '../rule.ts';
+import { boundsBrokenBy, type Doubt, doubtsIn } from './bounds.ts';
+import { ExtraSamples, sampleInWords } from './extra-samples.ts';
 
 /** If this many reruns are worse than every seed, chance is an unlikely explanation. */
 const MANY_RERUNS = 3;

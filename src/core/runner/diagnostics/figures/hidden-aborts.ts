@@ -1,8 +1,8 @@
-import { share } from '../../../base/text/quantities.js';
-import { ABORTS, THROUGHPUT_NAME } from '../../../metrics/availability/availability.js';
-import { GOODPUT } from '../../../metrics/availability/goodput-recovery.js';
-import type { Rule, Totals } from '../rule.js';
-import { type Doubt, doubtsIn } from './bounds.js';
+import { share } from '../../../base/text/quantities.ts';
+import { ABORTS, THROUGHPUT_NAME } from '../../../metrics/availability/availability.ts';
+import { GOODPUT } from '../../../metrics/availability/goodput-recovery.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { type Doubt, doubtsIn } from './bounds.ts';
 
 interface Found extends Doubt {
   readonly kind: 'bound-misleads' | 'figure-misleads';

@@ -1,8 +1,8 @@
-import { figure } from '../../../base/text/quantities.js';
-import { AVAILABILITY, AVAILABLE_TIME } from '../../../metrics/availability/availability.js';
-import { LONGEST_OUTAGE, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.js';
-import type { Rule, Totals } from '../rule.js';
-import { type Doubt, doubtsIn } from './bounds.js';
+import { figure } from '../../../base/text/quantities.ts';
+import { AVAILABILITY, AVAILABLE_TIME } from '../../../metrics/availability/availability.ts';
+import { LONGEST_OUTAGE, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { type Doubt, doubtsIn } from './bounds.ts';
 
 const MEASURING_TIME = [AVAILABLE_TIME, LONGEST_OUTAGE, UNAVAILABILITY];
 

@@ -1,6 +1,6 @@
-import { plural } from '../../../base/text/quantities.js';
-import { isPart } from '../../verdict/scope.js';
-import type { Finding, Rule } from '../rule.js';
+import { plural } from '../../../base/text/quantities.ts';
+import { isPart } from '../../verdict/scope.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'leader-counts'> {
   readonly counts: readonly { readonly node: string; readonly times: number }[];

@@ -1,12 +1,12 @@
-import { type Metric, metricNamed } from '../../../metrics/metric.js';
-import type { Omission } from '../../../metrics/omission.js';
-import { omissionsFor } from '../../../metrics/omissions.js';
-import { together } from '../../../metrics/statistics/sample-counts.js';
-import type { MetricExpectation, Scenario } from '../../../scenario/scenario.js';
-import { seedCount } from '../../sweep/wording.js';
-import type { Rule, Totals } from '../rule.js';
-import { boundsBrokenBy, type Doubt, doubtsIn } from './bounds.js';
-import { ExtraSamples, sampleInWords } from './extra-samples.js';
+import { type Metric, metricNamed } from '../../../metrics/metric.ts';
+import type { Omission } from '../../../metrics/omission.ts';
+import { omissionsFor } from '../../../metrics/omissions.ts';
+import { together } from '../../../metrics/statistics/sample-counts.ts';
+import type { MetricExpectation, Scenario } from '../../../scenario/scenario.ts';
+import { seedCount } from '../../sweep/wording.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { boundsBrokenBy, type Doubt, doubtsIn } from './bounds.ts';
+import { ExtraSamples, sampleInWords } from './extra-samples.ts';
 
 interface Found extends Doubt {
   readonly omission: Omission;

@@ -1,9 +1,9 @@
-import { limit } from '../../../base/text/quantities.js';
-import { EVENTS_FOR_CONFIDENCE, MISTAKES } from '../../../metrics/protocol/detectors.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { compareWithBound } from '../../checks/compare-with-bound.js';
-import type { Rule, Totals } from '../rule.js';
-import { type Doubt, doubtsIn } from './bounds.js';
+import { limit } from '../../../base/text/quantities.ts';
+import { EVENTS_FOR_CONFIDENCE, MISTAKES } from '../../../metrics/protocol/detectors.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import { compareWithBound } from '../../checks/compare-with-bound.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { type Doubt, doubtsIn } from './bounds.ts';
 
 interface Found extends Doubt {
   readonly bound: MetricExpectation;

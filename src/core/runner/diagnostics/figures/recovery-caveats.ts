@@ -1,25 +1,25 @@
 // Says in one diagnostic why the recovery figures of a sweep are not the whole answer. It is a note, or inconclusive
 // if a bound holds only by the narrower reading. test/core/metrics/caveat-limits.test.ts has a sweep on each side of every constant.
 
-import { duration, plural, span, withCommas } from '../../../base/text/quantities.js';
-import { ABORTS, AVAILABLE_TIME } from '../../../metrics/availability/availability.js';
-import { GOODPUT } from '../../../metrics/availability/goodput-recovery.js';
-import { LATENCY } from '../../../metrics/availability/operation-latency.js';
+import { duration, plural, span, withCommas } from '../../../base/text/quantities.ts';
+import { ABORTS, AVAILABLE_TIME } from '../../../metrics/availability/availability.ts';
+import { GOODPUT } from '../../../metrics/availability/goodput-recovery.ts';
+import { LATENCY } from '../../../metrics/availability/operation-latency.ts';
 import {
   LONGEST_OUTAGE,
   RECOVERY_TIME,
   RECOVERY_TIMES,
   UNAVAILABILITY,
-} from '../../../metrics/availability/outage-metrics.js';
-import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from '../../../metrics/availability/total-outage.js';
-import type { Caveat, CaveatKind } from '../../../metrics/caveats/caveat.js';
-import { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { faultsDuring } from '../../active-faults.js';
-import type { RunResult } from '../../run-result.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule, Totals, Wording } from '../rule.js';
-import { boundsBrokenBy, metBounds } from './bounds.js';
+} from '../../../metrics/availability/outage-metrics.ts';
+import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from '../../../metrics/availability/total-outage.ts';
+import type { Caveat, CaveatKind } from '../../../metrics/caveats/caveat.ts';
+import { SampleCounts } from '../../../metrics/statistics/sample-counts.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import { faultsDuring } from '../../active-faults.ts';
+import type { RunResult } from '../../run-result.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule, Totals, Wording } from '../rule.ts';
+import { boundsBrokenBy, metBounds } from './bounds.ts';
 
 interface CaveatExample {
   readonly caveat: Caveat;

@@ -1,11 +1,11 @@
-import { figure } from '../../../base/text/quantities.js';
-import type { FaultEntry, Target } from '../../../faults/fault.js';
-import { disrupts } from '../../../faults/traits.js';
-import { DETECTION_TIME } from '../../../metrics/leadership/detection.js';
-import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../../metrics/protocol/in-doubt.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import type { Rule, Totals } from '../rule.js';
-import { type Doubt, doubtsIn } from './bounds.js';
+import { figure } from '../../../base/text/quantities.ts';
+import type { FaultEntry, Target } from '../../../faults/fault.ts';
+import { disrupts } from '../../../faults/traits.ts';
+import { DETECTION_TIME } from '../../../metrics/leadership/detection.ts';
+import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../../metrics/protocol/in-doubt.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { Rule, Totals } from '../rule.ts';
+import { type Doubt, doubtsIn } from './bounds.ts';
 
 interface Found extends Doubt {
   /** The longest time in doubt that overlaps a failure of a coordinator, or null if none does. */

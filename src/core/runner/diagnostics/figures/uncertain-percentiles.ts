@@ -1,11 +1,11 @@
-import { displayLabel } from '../../../base/text/names.js';
-import { metricNamed } from '../../../metrics/metric.js';
-import type { Unit } from '../../../metrics/statistics/statistics.js';
-import type { MetricExpectation } from '../../../scenario/scenario.js';
-import type { PercentileInterval } from '../../expectation-result.js';
-import { howToDecide, possibleValues, tooFewSeeds } from '../../sweep/uncertainty.js';
-import { isPart } from '../../verdict/scope.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { displayLabel } from '../../../base/text/names.ts';
+import { metricNamed } from '../../../metrics/metric.ts';
+import type { Unit } from '../../../metrics/statistics/statistics.ts';
+import type { MetricExpectation } from '../../../scenario/scenario.ts';
+import type { PercentileInterval } from '../../expectation-result.ts';
+import { howToDecide, possibleValues, tooFewSeeds } from '../../sweep/uncertainty.ts';
+import { isPart } from '../../verdict/scope.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface UncertainBound {
   readonly bound: MetricExpectation;

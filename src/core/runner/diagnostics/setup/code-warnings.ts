@@ -1,5 +1,5 @@
-import type { CheckTotals } from '../../sweep/check-totals.js';
-import type { Finding, Rule } from '../rule.js';
+import type { CheckTotals } from '../../sweep/check-totals.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'probable-mistake'> {
   readonly warning: string;

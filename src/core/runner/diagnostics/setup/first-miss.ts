@@ -1,5 +1,5 @@
-import type { EventuallyExpectation } from '../../../scenario/scenario.js';
-import type { Totals } from '../rule.js';
+import type { EventuallyExpectation } from '../../../scenario/scenario.ts';
+import type { Totals } from '../rule.ts';
 
 export interface FirstMiss {
   readonly missed: EventuallyExpectation;

@@ -1,7 +1,7 @@
-import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
-import { hasBuiltInNodes } from '../../../protocol/built-in.js';
-import type { Finding, Rule, Totals } from '../rule.js';
-import { firstMissOf } from './first-miss.js';
+import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.ts';
+import { hasBuiltInNodes } from '../../../protocol/built-in.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
+import { firstMissOf } from './first-miss.ts';
 
 interface Found extends Finding<'beside-failure'> {
   readonly mayLearn: boolean;

@@ -1,8 +1,8 @@
-import type { Problem } from '../../../scenario/text/problem.js';
-import { zeroField } from '../../../scenario/warnings/faults.js';
-import { isControl } from '../../sweep/control-variants.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import type { Problem } from '../../../scenario/text/problem.ts';
+import { zeroField } from '../../../scenario/warnings/faults.ts';
+import { isControl } from '../../sweep/control-variants.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 type Kind = 'ignored-setting' | 'scenario-note' | 'probable-mistake' | 'control-fault' | 'empty-fault';
 

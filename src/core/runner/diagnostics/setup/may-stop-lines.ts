@@ -1,10 +1,10 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { MayStop, Scenario } from '../../../scenario/scenario.js';
-import { declaredNames, lineFor, unionOf } from '../../liveness/waivers.js';
-import type { RunResult } from '../../run-result.js';
-import type { CheckTotals } from '../../sweep/check-totals.js';
-import { isStop } from '../../verdict/seed-facts.js';
-import type { Finding, Rule, Tally } from '../rule.js';
+import { progress } from '../../../checkers/liveness/progress.ts';
+import type { MayStop, Scenario } from '../../../scenario/scenario.ts';
+import { declaredNames, lineFor, unionOf } from '../../liveness/waivers.ts';
+import type { RunResult } from '../../run-result.ts';
+import type { CheckTotals } from '../../sweep/check-totals.ts';
+import { isStop } from '../../verdict/seed-facts.ts';
+import type { Finding, Rule, Tally } from '../rule.ts';
 
 interface Input {
   readonly scenario: Scenario;

@@ -1,7 +1,7 @@
-import { withCommas } from '../../../base/text/quantities.js';
-import { seedCount } from '../../sweep/wording.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule, Totals } from '../rule.js';
+import { withCommas } from '../../../base/text/quantities.ts';
+import { seedCount } from '../../sweep/wording.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'budget-spent' | 'seeds-not-run'> {
   readonly missing: number;

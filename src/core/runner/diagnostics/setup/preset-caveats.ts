@@ -1,9 +1,9 @@
-import { caveatsOf, type PresetCaveat, presetCaveatInWords } from '../../../protocol/presets/caveats.js';
-import type { Preset } from '../../../protocol/presets/preset.js';
-import { presetUsageOf } from '../../../scenario/preset-usage.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { NO_REMEDY } from '../../verdict/facts.js';
-import type { Finding, Rule } from '../rule.js';
+import { caveatsOf, type PresetCaveat, presetCaveatInWords } from '../../../protocol/presets/caveats.ts';
+import type { Preset } from '../../../protocol/presets/preset.ts';
+import { presetUsageOf } from '../../../scenario/preset-usage.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { NO_REMEDY } from '../../verdict/facts.ts';
+import type { Finding, Rule } from '../rule.ts';
 
 interface Input {
   readonly scenario: Scenario;

@@ -1,4 +1,4 @@
-import type { Finding, Rule } from '../rule.js';
+import type { Finding, Rule } from '../rule.ts';
 
 export const realTime: Rule<Finding<'real-time'>> = {
   kinds: {

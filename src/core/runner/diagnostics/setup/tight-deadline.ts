@@ -1,8 +1,8 @@
-import { duration } from '../../../base/text/quantities.js';
-import { progress } from '../../../checkers/liveness/progress.js';
-import { losesMessages } from '../../../scenario/loses-messages.js';
-import type { Finding, Rule, Totals } from '../rule.js';
-import { firstMissOf } from './first-miss.js';
+import { duration } from '../../../base/text/quantities.ts';
+import { progress } from '../../../checkers/liveness/progress.ts';
+import { losesMessages } from '../../../scenario/loses-messages.ts';
+import type { Finding, Rule, Totals } from '../rule.ts';
+import { firstMissOf } from './first-miss.ts';
 
 type Found = Finding<'beside-failure'>;
 

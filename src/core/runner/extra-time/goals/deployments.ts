@@ -1,9 +1,9 @@
 // A release starts only when the old process has ended, and a graceful shutdown may outlast the run.
 
-import { instant } from '../../../base/text/quantities.js';
-import { isOnlyShown } from '../../../metrics/statistics/bounds.js';
-import type { ExtraTime } from '../extra-time.js';
-import { type Goal, type Wait, waitFor } from '../goal.js';
+import { instant } from '../../../base/text/quantities.ts';
+import { isOnlyShown } from '../../../metrics/statistics/bounds.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { type Goal, type Wait, waitFor } from '../goal.ts';
 
 const DEPLOYMENT = 'deployment';
 

@@ -1,14 +1,14 @@
 // The final reads of a run may come too early, before a server is back or before the replicas have been repaired.
 
-import { instant } from '../../../base/text/quantities.js';
-import { converged } from '../../../checkers/liveness/converged.js';
-import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
-import { nothingLost } from '../../../checkers/nothing-lost.js';
-import { nothingSkipped } from '../../../checkers/nothing-skipped.js';
-import type { Answer } from '../../liveness/ledger.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import { type Goal, type Wait, waitFor } from '../goal.js';
+import { instant } from '../../../base/text/quantities.ts';
+import { converged } from '../../../checkers/liveness/converged.ts';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.ts';
+import { nothingLost } from '../../../checkers/nothing-lost.ts';
+import { nothingSkipped } from '../../../checkers/nothing-skipped.ts';
+import type { Answer } from '../../liveness/ledger.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { type Goal, type Wait, waitFor } from '../goal.ts';
 
 export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
 /** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */

@@ -1,17 +1,17 @@
 // A default limit is a guess, so missing it fails no seed. The run goes on until the property holds or the horizon passes.
 // A request that was sent just before the end of the run also gets the rest of its written limit here.
 
-import { Progress, progress } from '../../../checkers/liveness/progress.js';
-import { losesAtRandom } from '../../../scenario/loses-messages.js';
-import type { Microseconds } from '../../../sim/message.js';
-import type { Check } from '../../liveness/checks.js';
-import type { Answer, Overdue } from '../../liveness/ledger.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import { continueUntil, type Goal } from '../goal.js';
-import { awaitHolding, awaitState, outcomeNow } from '../holding.js';
-import { retry } from '../operations/retries.js';
-import { continuedUntil, IF_ONLY_SLOW, slowRecovery } from '../stop-wording.js';
+import { Progress, progress } from '../../../checkers/liveness/progress.ts';
+import { losesAtRandom } from '../../../scenario/loses-messages.ts';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Check } from '../../liveness/checks.ts';
+import type { Answer, Overdue } from '../../liveness/ledger.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { continueUntil, type Goal } from '../goal.ts';
+import { awaitHolding, awaitState, outcomeNow } from '../holding.ts';
+import { retry } from '../operations/retries.ts';
+import { continuedUntil, IF_ONLY_SLOW, slowRecovery } from '../stop-wording.ts';
 
 export const missedLimitsRecover: Goal = {
   property: progress.name,

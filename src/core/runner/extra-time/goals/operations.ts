@@ -1,24 +1,24 @@
 // Every client is served again, for each kind of operation and on each key.
 
-import { beyondTolerance } from '../../../checkers/liveness/not-checked.js';
-import { Progress, progress } from '../../../checkers/liveness/progress.js';
-import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
-import { hasDeadline } from '../../../scenario/sections/eventually.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import { isFailure } from '../../liveness/judge.js';
-import type { Answer, Overdue } from '../../liveness/ledger.js';
-import { type Obligation, obligationOf } from '../../liveness/obligation.js';
-import { excessOf } from '../../liveness/tolerance.js';
-import type { Interruptible } from '../../turns.js';
-import type { SeedFact } from '../../verdict/seed-facts.js';
-import type { ExtraTime } from '../extra-time.js';
-import type { Goal } from '../goal.js';
-import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from '../operations/groups.js';
-import { Recovery } from '../operations/recovery.js';
-import { uncheckedResults } from '../operations/unchecked-results.js';
-import { continuedUntil, namesOf, slowRecovery } from '../stop-wording.js';
-import { answerMiss, checkOf, longestWaitUs } from './missed-limits.js';
-import { checkSilentServers } from './silent-servers.js';
+import { beyondTolerance } from '../../../checkers/liveness/not-checked.ts';
+import { Progress, progress } from '../../../checkers/liveness/progress.ts';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.ts';
+import { hasDeadline } from '../../../scenario/sections/eventually.ts';
+import type { ClientOperation } from '../../../workloads/history-recorder.ts';
+import { isFailure } from '../../liveness/judge.ts';
+import type { Answer, Overdue } from '../../liveness/ledger.ts';
+import { type Obligation, obligationOf } from '../../liveness/obligation.ts';
+import { excessOf } from '../../liveness/tolerance.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { SeedFact } from '../../verdict/seed-facts.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import type { Goal } from '../goal.ts';
+import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from '../operations/groups.ts';
+import { Recovery } from '../operations/recovery.ts';
+import { uncheckedResults } from '../operations/unchecked-results.ts';
+import { continuedUntil, namesOf, slowRecovery } from '../stop-wording.ts';
+import { answerMiss, checkOf, longestWaitUs } from './missed-limits.ts';
+import { checkSilentServers } from './silent-servers.ts';
 
 /** `progress` asks about every operation, and `reads-converge` only about reads. */
 export function operationsWork({ scenario }: ExtraTime): readonly Goal[] {

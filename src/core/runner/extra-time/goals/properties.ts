@@ -1,23 +1,23 @@
 // The liveness properties other than `progress` hold in the long run.
 
-import { eventualStrongAccuracy, onlyUsesDetector } from '../../../checkers/liveness/eventual-strong-accuracy.js';
-import type { Late, WindowOutcome } from '../../../checkers/liveness/monitor.js';
-import { notChecked } from '../../../checkers/liveness/not-checked.js';
-import { oneLeader } from '../../../checkers/liveness/one-leader.js';
-import { progress } from '../../../checkers/liveness/progress.js';
-import { hasDeadline, hasDefaultLimit } from '../../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../../sim/message.js';
-import type { Snapshot } from '../../checks/check-log.js';
-import { type Check, type Checks, isDerived } from '../../liveness/checks.js';
-import { givesOnlyNote, isFailure } from '../../liveness/judge.js';
-import type { Answer } from '../../liveness/ledger.js';
-import { timesOf } from '../../liveness/ledger-totals.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import type { Goal } from '../goal.js';
-import { awaitHolding } from '../holding.js';
-import { describeStop, recordOfStop } from '../property-stops.js';
-import { continuedUntil, slowRecovery } from '../stop-wording.js';
+import { eventualStrongAccuracy, onlyUsesDetector } from '../../../checkers/liveness/eventual-strong-accuracy.ts';
+import type { Late, WindowOutcome } from '../../../checkers/liveness/monitor.ts';
+import { notChecked } from '../../../checkers/liveness/not-checked.ts';
+import { oneLeader } from '../../../checkers/liveness/one-leader.ts';
+import { progress } from '../../../checkers/liveness/progress.ts';
+import { hasDeadline, hasDefaultLimit } from '../../../scenario/sections/eventually.ts';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Snapshot } from '../../checks/check-log.ts';
+import { type Check, type Checks, isDerived } from '../../liveness/checks.ts';
+import { givesOnlyNote, isFailure } from '../../liveness/judge.ts';
+import type { Answer } from '../../liveness/ledger.ts';
+import { timesOf } from '../../liveness/ledger-totals.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import type { Goal } from '../goal.ts';
+import { awaitHolding } from '../holding.ts';
+import { describeStop, recordOfStop } from '../property-stops.ts';
+import { continuedUntil, slowRecovery } from '../stop-wording.ts';
 
 export function propertiesHold({ all }: Checks): readonly Goal[] {
   return all.filter(isGoal).map((check) => ({ property: check.entry.property, pursue: (run) => pursue(run, check) }));

@@ -1,15 +1,15 @@
 // Clients that retry on another server hide a server that has stopped responding.
 
-import type { NodeId } from '../../../sim/message.js';
-import { givesOnlyNote } from '../../liveness/judge.js';
-import type { Answer } from '../../liveness/ledger.js';
-import type { Obligation, ObligationEvidence } from '../../liveness/obligation.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import { continueUntil } from '../goal.js';
-import { typesOf } from '../operations/groups.js';
-import { retry } from '../operations/retries.js';
-import { continuedUntil, explanationOf, waiverOf } from '../stop-wording.js';
+import type { NodeId } from '../../../sim/message.ts';
+import { givesOnlyNote } from '../../liveness/judge.ts';
+import type { Answer } from '../../liveness/ledger.ts';
+import type { Obligation, ObligationEvidence } from '../../liveness/obligation.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { continueUntil } from '../goal.ts';
+import { typesOf } from '../operations/groups.ts';
+import { retry } from '../operations/retries.ts';
+import { continuedUntil, explanationOf, waiverOf } from '../stop-wording.ts';
 
 /** Sends requests to each running server that has not responded since a request to it timed out. */
 export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Interruptible<readonly Answer[]> {

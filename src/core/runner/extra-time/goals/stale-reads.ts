@@ -1,13 +1,13 @@
 // The default clients keep to the server that last answered them, so they may never read from a follower.
 
-import { linearizable } from '../../../checkers/linearizable.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { ClientCommand } from '../../../workloads/client.js';
-import { finalReadOf } from '../../../workloads/workload.js';
-import type { Answer } from '../../liveness/ledger.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import type { Goal } from '../goal.js';
+import { linearizable } from '../../../checkers/linearizable.ts';
+import type { NodeId } from '../../../sim/message.ts';
+import type { ClientCommand } from '../../../workloads/client.ts';
+import { finalReadOf } from '../../../workloads/workload.ts';
+import type { Answer } from '../../liveness/ledger.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import type { Goal } from '../goal.ts';
 
 /** A follower may by chance have heard of a write before the read arrives. */
 const ROUNDS = 3;

@@ -1,15 +1,15 @@
 // The settle phase restarts a crashed node, so its deadline has nothing to check. If a crash has outlasted the detector's
 // timeouts and some node has missed it, that node crashes again. Neither a guess nor another fault then decides the seed.
 
-import { duration, instant } from '../../../base/text/quantities.js';
-import { StrongCompleteness, strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { crash } from '../../../faults/verbs/crash.js';
-import { hasDefaultLimit } from '../../../scenario/sections/eventually.js';
-import { hasPermanentFault } from '../../liveness/permanent-faults.js';
-import type { Goal } from '../goal.js';
-import { awaitState, outcomeNow } from '../holding.js';
-import { describeStop, recordOfStop } from '../property-stops.js';
-import { slowRecovery } from '../stop-wording.js';
+import { duration, instant } from '../../../base/text/quantities.ts';
+import { StrongCompleteness, strongCompleteness } from '../../../checkers/liveness/strong-completeness.ts';
+import { crash } from '../../../faults/verbs/crash.ts';
+import { hasDefaultLimit } from '../../../scenario/sections/eventually.ts';
+import { hasPermanentFault } from '../../liveness/permanent-faults.ts';
+import type { Goal } from '../goal.ts';
+import { awaitState, outcomeNow } from '../holding.ts';
+import { describeStop, recordOfStop } from '../property-stops.ts';
+import { slowRecovery } from '../stop-wording.ts';
 
 export const crashIsNoticed: Goal = {
   property: strongCompleteness.name,

@@ -1,9 +1,9 @@
-import { linearizable } from '../../../checkers/linearizable.js';
-import type { MayStop } from '../../../scenario/scenario.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import type { Extent } from '../../run-result.js';
-import type { ExtraTime } from '../extra-time.js';
+import { linearizable } from '../../../checkers/linearizable.ts';
+import type { MayStop } from '../../../scenario/scenario.ts';
+import type { NodeId } from '../../../sim/message.ts';
+import type { ClientOperation } from '../../../workloads/history-recorder.ts';
+import type { Extent } from '../../run-result.ts';
+import type { ExtraTime } from '../extra-time.ts';
 
 /** The operations that have one of some types, and that match the other fields that are set. */
 export interface OperationFilter {

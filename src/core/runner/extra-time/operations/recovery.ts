@@ -1,17 +1,17 @@
 // After the faults end, every operation must work again, unless the scenario or the protocol says that it may stop.
 
-import { instant } from '../../../base/text/quantities.js';
-import type { Microseconds } from '../../../sim/message.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import type { Snapshot } from '../../checks/check-log.js';
-import { givesOnlyNote, isFailure, judge } from '../../liveness/judge.js';
-import type { Answer } from '../../liveness/ledger.js';
-import type { Obligation, ObligationEvidence, ObligationRecord, Stop } from '../../liveness/obligation.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import { describeStopped, namesOf, type StoppedGroup } from '../stop-wording.js';
-import { extentOf, includes, isSuccess, type OperationGroup, typesOf, widestOf } from './groups.js';
-import { Retries } from './retries.js';
+import { instant } from '../../../base/text/quantities.ts';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { ClientOperation } from '../../../workloads/history-recorder.ts';
+import type { Snapshot } from '../../checks/check-log.ts';
+import { givesOnlyNote, isFailure, judge } from '../../liveness/judge.ts';
+import type { Answer } from '../../liveness/ledger.ts';
+import type { Obligation, ObligationEvidence, ObligationRecord, Stop } from '../../liveness/obligation.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { describeStopped, namesOf, type StoppedGroup } from '../stop-wording.ts';
+import { extentOf, includes, isSuccess, type OperationGroup, typesOf, widestOf } from './groups.ts';
+import { Retries } from './retries.ts';
 
 /** Finds out whether the operations that had not succeeded at the end of a run ever do. */
 export class Recovery {

@@ -1,12 +1,12 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { ClientCommand } from '../../../workloads/client.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import { obligationOf } from '../../liveness/obligation.js';
-import type { Interruptible } from '../../turns.js';
-import type { ExtraTime } from '../extra-time.js';
-import { continueUntil } from '../goal.js';
-import { includes, isSuccess, type OperationGroup, widestOf } from './groups.js';
+import { progress } from '../../../checkers/liveness/progress.ts';
+import type { Microseconds, NodeId } from '../../../sim/message.ts';
+import type { ClientCommand } from '../../../workloads/client.ts';
+import type { ClientOperation } from '../../../workloads/history-recorder.ts';
+import { obligationOf } from '../../liveness/obligation.ts';
+import type { Interruptible } from '../../turns.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { continueUntil } from '../goal.ts';
+import { includes, isSuccess, type OperationGroup, widestOf } from './groups.ts';
 
 /** Makes the clients try some groups of operations, and tracks which of them have succeeded. */
 export class Retries {

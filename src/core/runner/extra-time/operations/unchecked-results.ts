@@ -1,9 +1,9 @@
-import type { Microseconds } from '../../../sim/message.js';
-import type { ClientOperation } from '../../../workloads/history-recorder.js';
-import type { SeedFact } from '../../verdict/seed-facts.js';
-import type { ExtraTime } from '../extra-time.js';
-import { hasLaterUpdates, OF_FINAL_READS } from '../goals/final-reads.js';
-import { isSuccess, type OperationGroup } from './groups.js';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { ClientOperation } from '../../../workloads/history-recorder.ts';
+import type { SeedFact } from '../../verdict/seed-facts.ts';
+import type { ExtraTime } from '../extra-time.ts';
+import { hasLaterUpdates, OF_FINAL_READS } from '../goals/final-reads.ts';
+import { isSuccess, type OperationGroup } from './groups.ts';
 
 /** Names the final checks that cannot be repeated after the retries that began at `fromUs`. */
 export function uncheckedResults(

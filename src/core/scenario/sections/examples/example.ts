@@ -1,13 +1,13 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import type { ValuesOfShapes } from '../../fields/shape.js';
-import type { SCENARIO_FIELDS } from '../../fields/table.js';
-import { findWorkload } from '../../registry.js';
-import type { ExplorePlan, Scenario } from '../../scenario.js';
-import type { MapEntry, Span, Tree } from '../../text/tree.js';
-import type { ProtocolChoice, Reading } from '../topology.js';
-import { readGivenState } from './given.js';
-import { clientsIn, readSteps, requestsIn } from './steps.js';
+import { progress } from '../../../checkers/liveness/progress.ts';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
+import type { ValuesOfShapes } from '../../fields/shape.ts';
+import type { SCENARIO_FIELDS } from '../../fields/table.ts';
+import { findWorkload } from '../../registry.ts';
+import type { ExplorePlan, Scenario } from '../../scenario.ts';
+import type { MapEntry, Span, Tree } from '../../text/tree.ts';
+import type { ProtocolChoice, Reading } from '../topology.ts';
+import { readGivenState } from './given.ts';
+import { clientsIn, readSteps, requestsIn } from './steps.ts';
 
 type Sections = ValuesOfShapes<typeof SCENARIO_FIELDS>;
 

@@ -1,10 +1,10 @@
-import type { GivenState, ServerState, StateFields } from '../../../protocol/examples.js';
-import type { Scenario } from '../../scenario.js';
-import type { Tree } from '../../text/tree.js';
-import type { Reading } from '../topology.js';
-import type { Answer } from './answer.js';
-import { stateTable } from './state-table.js';
-import { readStates } from './states.js';
+import type { GivenState, ServerState, StateFields } from '../../../protocol/examples.ts';
+import type { Scenario } from '../../scenario.ts';
+import type { Tree } from '../../text/tree.ts';
+import type { Reading } from '../topology.ts';
+import type { Answer } from './answer.ts';
+import { stateTable } from './state-table.ts';
+import { readStates } from './states.ts';
 
 /** The state of a protocol whose only field is `down`. */
 const EMPTY_DISKS: GivenState = { impossible: null, write: () => {} };

@@ -1,11 +1,11 @@
-import type { ProtocolDefinition } from '../../../protocol/definition.js';
-import type { ServerState, StateFields } from '../../../protocol/examples.js';
-import type { ServerPlan } from '../../cluster-plan.js';
-import type { Scenario } from '../../scenario.js';
-import type { Problems } from '../../text/problem.js';
-import { unknownName } from '../../text/section.js';
-import { type Tree, textOf } from '../../text/tree.js';
-import { readStates } from './states.js';
+import type { ProtocolDefinition } from '../../../protocol/definition.ts';
+import type { ServerState, StateFields } from '../../../protocol/examples.ts';
+import type { ServerPlan } from '../../cluster-plan.ts';
+import type { Scenario } from '../../scenario.ts';
+import type { Problems } from '../../text/problem.ts';
+import { unknownName } from '../../text/section.ts';
+import { type Tree, textOf } from '../../text/tree.ts';
+import { readStates } from './states.ts';
 
 /** Reads `explore.reach`, which is a mark or a state in the vocabulary of `given`. */
 export function readGoal(

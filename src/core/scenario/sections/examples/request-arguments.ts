@@ -1,7 +1,7 @@
-import type { WorkloadDefinition } from '../../../workloads/workload.js';
-import type { Scenario } from '../../scenario.js';
-import { CommandError, isVerb, unknown } from '../../text/step-syntax.js';
-import { isLiteral, literalOf, plain, scalarOf } from './request-values.js';
+import type { WorkloadDefinition } from '../../../workloads/workload.ts';
+import type { Scenario } from '../../scenario.ts';
+import { CommandError, isVerb, unknown } from '../../text/step-syntax.ts';
+import { isLiteral, literalOf, plain, scalarOf } from './request-values.ts';
 
 /**
  * Reads the words that follow the operation in a `request` command. The workload supplies whatever they omit, and a

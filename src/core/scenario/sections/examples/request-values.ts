@@ -1,4 +1,4 @@
-import { CommandError } from '../../text/step-syntax.js';
+import { CommandError } from '../../text/step-syntax.ts';
 
 /** A quoted text, a bracket, or a word. Commas and colons only separate these. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}]|[^\s,:[\]{}]+/g;

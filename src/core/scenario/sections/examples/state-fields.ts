@@ -1,10 +1,10 @@
 // Reads the value of one field of a server's state, in the spellings of papers, exams and splitbrain's own reports.
-import { NO_OP } from '../../../models/given-commands.js';
-import type { StateField, WrittenBallot, WrittenVote } from '../../../protocol/examples.js';
-import type { NodeId } from '../../../sim/message.js';
-import type { Problems } from '../../text/problem.js';
-import { checkKeys, listed } from '../../text/section.js';
-import { described, isNone, isNothing, type Tree, textOf, valueAt } from '../../text/tree.js';
+import { NO_OP } from '../../../models/given-commands.ts';
+import type { StateField, WrittenBallot, WrittenVote } from '../../../protocol/examples.ts';
+import type { NodeId } from '../../../sim/message.ts';
+import type { Problems } from '../../text/problem.ts';
+import { checkKeys, listed } from '../../text/section.ts';
+import { described, isNone, isNothing, type Tree, textOf, valueAt } from '../../text/tree.ts';
 
 /** The upper limits for a term or a ballot, and for the length of a log. */
 const MOST_NUMBER = 1_000_000;

@@ -1,5 +1,5 @@
-import type { ServerState, StateField, StateFields, WrittenBallot, WrittenVote } from '../../../protocol/examples.js';
-import type { Answer } from './answer.js';
+import type { ServerState, StateField, StateFields, WrittenBallot, WrittenVote } from '../../../protocol/examples.ts';
+import type { Answer } from './answer.ts';
 
 /** Lays out the servers' states in the notation of `given`. A field that no server has gets no column. */
 export function stateTable(

@@ -1,9 +1,9 @@
-import type { ServerState, StateFields } from '../../../protocol/examples.js';
-import type { ServerPlan } from '../../cluster-plan.js';
-import type { Problems } from '../../text/problem.js';
-import { asMap, checkKeys, listed } from '../../text/section.js';
-import { type MapTree, shortened, type Tree, valueAt } from '../../text/tree.js';
-import { type Context, readField } from './state-fields.js';
+import type { ServerState, StateFields } from '../../../protocol/examples.ts';
+import type { ServerPlan } from '../../cluster-plan.ts';
+import type { Problems } from '../../text/problem.ts';
+import { asMap, checkKeys, listed } from '../../text/section.ts';
+import { type MapTree, shortened, type Tree, valueAt } from '../../text/tree.ts';
+import { type Context, readField } from './state-fields.ts';
 
 /** Reads a map from node names to states. Returns the valid fields of each server, which are none if it is not listed. */
 export function readStates(

@@ -1,5 +1,5 @@
-import { clientNames } from '../../client-names.js';
-import type { Scenario } from '../../scenario.js';
+import { clientNames } from '../../client-names.ts';
+import type { Scenario } from '../../scenario.ts';
 import {
   type Command,
   CommandError,
@@ -10,8 +10,8 @@ import {
   isVerb,
   unknown,
   type Verb,
-} from '../../text/step-syntax.js';
-import { argumentsOf } from './request-arguments.js';
+} from '../../text/step-syntax.ts';
+import { argumentsOf } from './request-arguments.ts';
 
 /**
  * Checks the words of a command against its scenario. A command that passes can fail only because of the state of the

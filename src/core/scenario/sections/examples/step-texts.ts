@@ -1,5 +1,5 @@
-import { COMMANDS, isVerb } from '../../text/step-syntax.js';
-import type { ScalarTree, Span } from '../../text/tree.js';
+import { COMMANDS, isVerb } from '../../text/step-syntax.ts';
+import type { ScalarTree, Span } from '../../text/tree.ts';
 
 export interface WrittenCommand {
   readonly command: string;

@@ -1,10 +1,10 @@
-import type { Scenario } from '../../scenario.js';
-import { type Problems, positionOf } from '../../text/problem.js';
-import { asList } from '../../text/section.js';
-import { CommandError, flushedBy, parseCommand } from '../../text/step-syntax.js';
-import { described, isNone, type ScalarTree, type Span, type Tree, textOf } from '../../text/tree.js';
-import { checkNames } from './step-names.js';
-import { commandsIn, type WrittenCommand } from './step-texts.js';
+import type { Scenario } from '../../scenario.ts';
+import { type Problems, positionOf } from '../../text/problem.ts';
+import { asList } from '../../text/section.ts';
+import { CommandError, flushedBy, parseCommand } from '../../text/step-syntax.ts';
+import { described, isNone, type ScalarTree, type Span, type Tree, textOf } from '../../text/tree.ts';
+import { checkNames } from './step-names.ts';
+import { commandsIn, type WrittenCommand } from './step-texts.ts';
 
 type Steps = NonNullable<Scenario['steps']>;
 

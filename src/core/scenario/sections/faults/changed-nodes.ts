@@ -1,5 +1,5 @@
-import type { Registry } from '../../registry.js';
-import { type MapTree, type Tree, valueAt } from '../../text/tree.js';
+import type { Registry } from '../../registry.ts';
+import { type MapTree, type Tree, valueAt } from '../../text/tree.ts';
 
 /** The nodes that membership changes add or remove. Any entry of `faults` or `nemesis` can target these nodes. */
 export interface ChangedNodes {

@@ -1,12 +1,12 @@
-import type { Modifier, NamedParts } from '../../../faults/definition.js';
-import { suggestName } from '../../../options/synonyms.js';
-import { loaderOf } from '../../plugin-loader.js';
-import { findPreset } from '../../registry.js';
-import { asMap, readGiven, unknownName } from '../../text/section.js';
-import { described, type MapEntry, type Tree, textOf } from '../../text/tree.js';
-import { readWords } from '../command-words.js';
-import { readBug } from '../protocol.js';
-import type { Reading, Topology } from '../topology.js';
+import type { Modifier, NamedParts } from '../../../faults/definition.ts';
+import { suggestName } from '../../../options/synonyms.ts';
+import { loaderOf } from '../../plugin-loader.ts';
+import { findPreset } from '../../registry.ts';
+import { asMap, readGiven, unknownName } from '../../text/section.ts';
+import { described, type MapEntry, type Tree, textOf } from '../../text/tree.ts';
+import { readWords } from '../command-words.ts';
+import { readBug } from '../protocol.ts';
+import type { Reading, Topology } from '../topology.ts';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
 

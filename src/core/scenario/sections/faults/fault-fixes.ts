@@ -1,9 +1,9 @@
-import { isInexact, suggestName } from '../../../options/synonyms.js';
-import { onOneLine } from '../../fixes/apply.js';
-import { type Fix, offering, removing, renamedTo, renaming, replacing, rewriting } from '../../fixes/fix.js';
-import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import { rolesOf, type Topology } from '../topology.js';
-import { subjectsOf } from './trigger.js';
+import { isInexact, suggestName } from '../../../options/synonyms.ts';
+import { onOneLine } from '../../fixes/apply.ts';
+import { type Fix, offering, removing, renamedTo, renaming, replacing, rewriting } from '../../fixes/fix.ts';
+import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.ts';
+import { rolesOf, type Topology } from '../topology.ts';
+import { subjectsOf } from './trigger.ts';
 
 // Candidate fixes that rewrite a fault entry.
 

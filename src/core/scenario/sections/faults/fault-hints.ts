@@ -1,11 +1,11 @@
-import { faultNamed } from '../../../faults/traits.js';
-import { meansOnly, suggestName, synonymOf } from '../../../options/synonyms.js';
-import { onOneLine } from '../../fixes/apply.js';
-import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
-import type { Problems } from '../../text/problem.js';
-import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.js';
-import type { Topology } from '../topology.js';
-import { asRepeated, intoOtherList, linkFrom } from './fault-fixes.js';
+import { faultNamed } from '../../../faults/traits.ts';
+import { meansOnly, suggestName, synonymOf } from '../../../options/synonyms.ts';
+import { onOneLine } from '../../fixes/apply.ts';
+import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.ts';
+import type { Problems } from '../../text/problem.ts';
+import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.ts';
+import type { Topology } from '../topology.ts';
+import { asRepeated, intoOtherList, linkFrom } from './fault-fixes.ts';
 
 // Hints for fault entries that use Jepsen, Chaos Mesh or Toxiproxy syntax and cannot be fixed by renaming one word.
 

@@ -1,15 +1,15 @@
-import { invocation } from '../../../base/text/commands.js';
-import { faultNamed } from '../../../faults/traits.js';
-import { restore } from '../../../faults/verbs/backup.js';
-import { block, isolate } from '../../../faults/verbs/cuts.js';
-import { link } from '../../../faults/verbs/link.js';
-import { wordsOf } from '../../../options/synonyms.js';
-import { onOneLine } from '../../fixes/apply.js';
-import { type Fix, removing, rewriting } from '../../fixes/fix.js';
-import type { Problems } from '../../text/problem.js';
-import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import type { Topology } from '../topology.js';
-import { endOfLink, linkFrom } from './fault-fixes.js';
+import { invocation } from '../../../base/text/commands.ts';
+import { faultNamed } from '../../../faults/traits.ts';
+import { restore } from '../../../faults/verbs/backup.ts';
+import { block, isolate } from '../../../faults/verbs/cuts.ts';
+import { link } from '../../../faults/verbs/link.ts';
+import { wordsOf } from '../../../options/synonyms.ts';
+import { onOneLine } from '../../fixes/apply.ts';
+import { type Fix, removing, rewriting } from '../../fixes/fix.ts';
+import type { Problems } from '../../text/problem.ts';
+import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.ts';
+import type { Topology } from '../topology.ts';
+import { endOfLink, linkFrom } from './fault-fixes.ts';
 
 // Recognises an invalid fault entry by what its words mean, wherever they stand. For example, `wipeDisk: n1`,
 // `crash: n1, wipe: true` and `crash: n1, disk: lost` all ask for `restore`.

@@ -1,14 +1,14 @@
-import type { FaultDefinition } from '../../../faults/definition.js';
-import type { FaultSubject } from '../../../faults/fault.js';
-import type { MembershipChange } from '../../../sim/membership.js';
-import { readLeaf } from '../../fields/leaf.js';
-import { onOneLine } from '../../fixes/apply.js';
-import { offering, replacing, rewriting } from '../../fixes/fix.js';
-import { asMap, checkKeys, unknownName } from '../../text/section.js';
-import { described, type MapEntry, type Tree, valueAt } from '../../text/tree.js';
-import { rolesOf } from '../topology.js';
-import { readGroups } from './groups.js';
-import { readTarget, SOME_TARGET, type TargetContext } from './target.js';
+import type { FaultDefinition } from '../../../faults/definition.ts';
+import type { FaultSubject } from '../../../faults/fault.ts';
+import type { MembershipChange } from '../../../sim/membership.ts';
+import { readLeaf } from '../../fields/leaf.ts';
+import { onOneLine } from '../../fixes/apply.ts';
+import { offering, replacing, rewriting } from '../../fixes/fix.ts';
+import { asMap, checkKeys, unknownName } from '../../text/section.ts';
+import { described, type MapEntry, type Tree, valueAt } from '../../text/tree.ts';
+import { rolesOf } from '../topology.ts';
+import { readGroups } from './groups.ts';
+import { readTarget, SOME_TARGET, type TargetContext } from './target.ts';
 
 /** Reads the value that follows a fault's name, in the form that the fault's definition requires. */
 export function readSubject(fault: MapEntry, definition: FaultDefinition, context: TargetContext): FaultSubject {
@@ -146,6 +146,6 @@ function readMessage(tree: Tree, { problems }: TargetContext): FaultSubject {
 
 const DELAY = { kind: 'durations', about: '', default: null } as const;
 
-function isDistribution(value: unknown): value is import('../../../sim/random/distribution.js').Distribution {
+function isDistribution(value: unknown): value is import('../../../sim/random/distribution.ts').Distribution {
   return typeof value === 'object' && value !== null && 'quantile' in value;
 }

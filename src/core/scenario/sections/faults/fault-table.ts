@@ -1,4 +1,4 @@
-import type { Shapes } from '../../fields/shape.js';
+import type { Shapes } from '../../fields/shape.ts';
 
 /** Every repetition is scheduled at the start of a run, and listed in its result. */
 export const MOST_REPETITIONS = 10_000;

@@ -1,7 +1,7 @@
-import type { FaultEntry } from '../../../faults/fault.js';
-import { asList } from '../../text/section.js';
-import { isNone, type Tree } from '../../text/tree.js';
-import { type EntryContext, readFaultEntry, type VerbPart } from './fault-entry.js';
+import type { FaultEntry } from '../../../faults/fault.ts';
+import { asList } from '../../text/section.ts';
+import { isNone, type Tree } from '../../text/tree.ts';
+import { type EntryContext, readFaultEntry, type VerbPart } from './fault-entry.ts';
 
 export interface ReadFaults {
   readonly entries: readonly FaultEntry[];

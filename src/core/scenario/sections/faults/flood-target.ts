@@ -1,8 +1,8 @@
-import type { Target } from '../../../faults/fault.js';
-import { handlesRequests } from '../../server-classes.js';
-import type { Problems } from '../../text/problem.js';
-import type { Span } from '../../text/tree.js';
-import { drawnFrom, type Topology } from '../topology.js';
+import type { Target } from '../../../faults/fault.ts';
+import { handlesRequests } from '../../server-classes.ts';
+import type { Problems } from '../../text/problem.ts';
+import type { Span } from '../../text/tree.ts';
+import { drawnFrom, type Topology } from '../topology.ts';
 
 /** Reports a flood of nodes that have no handler for a client's request, such as the servers behind a load balancer. */
 export function checkFloodTarget(target: Target, span: Span, topology: Topology, problems: Problems): void {

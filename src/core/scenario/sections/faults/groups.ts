@@ -1,11 +1,11 @@
-import type { Groups, Target } from '../../../faults/fault.js';
-import { groupShapes } from '../../../faults/groups.js';
-import { block } from '../../../faults/verbs/cuts.js';
-import { wordsOf } from '../../../options/synonyms.js';
-import { onOneLine } from '../../fixes/apply.js';
-import { unknownName } from '../../text/section.js';
-import { described, type ListTree, type Tree, textOf, valueAt } from '../../text/tree.js';
-import { readTarget, type TargetContext, wholeRoleFor } from './target.js';
+import type { Groups, Target } from '../../../faults/fault.ts';
+import { groupShapes } from '../../../faults/groups.ts';
+import { block } from '../../../faults/verbs/cuts.ts';
+import { wordsOf } from '../../../options/synonyms.ts';
+import { onOneLine } from '../../fixes/apply.ts';
+import { unknownName } from '../../text/section.ts';
+import { described, type ListTree, type Tree, textOf, valueAt } from '../../text/tree.ts';
+import { readTarget, type TargetContext, wholeRoleFor } from './target.ts';
 
 type ShapeName = keyof typeof groupShapes;
 

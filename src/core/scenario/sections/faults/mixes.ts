@@ -1,5 +1,5 @@
-import type { FaultDefinition } from '../../../faults/definition.js';
-import type { ProtocolDefinition } from '../../../protocol/definition.js';
+import type { FaultDefinition } from '../../../faults/definition.ts';
+import type { ProtocolDefinition } from '../../../protocol/definition.ts';
 
 /** A named set of random faults, restricted to the faults that the protocol tolerates. */
 export interface Mix {

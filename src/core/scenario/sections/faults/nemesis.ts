@@ -1,16 +1,16 @@
-import { asSeconds } from '../../../base/text/written-durations.js';
-import type { Target, WorseNetwork } from '../../../faults/fault.js';
-import { verbOfSection } from '../../../faults/traits.js';
-import { RANDOM_FAULT } from '../../../options/synonyms.js';
-import type { ProtocolDefinition } from '../../../protocol/definition.js';
-import { readQuantity } from '../../fields/distribution-map.js';
-import { readLeaf } from '../../fields/leaf.js';
-import { DURATION } from '../../fields/quantity.js';
-import type { ValuesOfShapes } from '../../fields/shape.js';
-import { offering, removing, replacing } from '../../fixes/fix.js';
-import { findFault } from '../../registry.js';
-import type { NemesisEntry, NemesisPlan } from '../../scenario.js';
-import { asList, asMap, checkKeys, readGiven, readSection } from '../../text/section.js';
+import { asSeconds } from '../../../base/text/written-durations.ts';
+import type { Target, WorseNetwork } from '../../../faults/fault.ts';
+import { verbOfSection } from '../../../faults/traits.ts';
+import { RANDOM_FAULT } from '../../../options/synonyms.ts';
+import type { ProtocolDefinition } from '../../../protocol/definition.ts';
+import { readQuantity } from '../../fields/distribution-map.ts';
+import { readLeaf } from '../../fields/leaf.ts';
+import { DURATION } from '../../fields/quantity.ts';
+import type { ValuesOfShapes } from '../../fields/shape.ts';
+import { offering, removing, replacing } from '../../fixes/fix.ts';
+import { findFault } from '../../registry.ts';
+import type { NemesisEntry, NemesisPlan } from '../../scenario.ts';
+import { asList, asMap, checkKeys, readGiven, readSection } from '../../text/section.ts';
 import {
   described,
   entryOf,
@@ -21,13 +21,13 @@ import {
   type Tree,
   textOf,
   valueAt,
-} from '../../text/tree.js';
-import { parseYaml } from '../../text/yaml.js';
-import type { Topology } from '../topology.js';
-import { type EntryContext, readDuration, readVerb, type VerbPart } from './fault-entry.js';
-import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
-import { mixes, mixNamed } from './mixes.js';
-import { readTrigger } from './trigger.js';
+} from '../../text/tree.ts';
+import { parseYaml } from '../../text/yaml.ts';
+import type { Topology } from '../topology.ts';
+import { type EntryContext, readDuration, readVerb, type VerbPart } from './fault-entry.ts';
+import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.ts';
+import { mixes, mixNamed } from './mixes.ts';
+import { readTrigger } from './trigger.ts';
 
 /** Shorter cycles would schedule millions of faults. */
 const MIN_CYCLE_US = 1000;

@@ -1,7 +1,7 @@
-import { readLeaf } from '../../fields/leaf.js';
-import type { Problems } from '../../text/problem.js';
-import { entryOf, type MapTree } from '../../text/tree.js';
-import { MOST_REPETITIONS, TIMING_FIELDS } from './fault-table.js';
+import { readLeaf } from '../../fields/leaf.ts';
+import type { Problems } from '../../text/problem.ts';
+import { entryOf, type MapTree } from '../../text/tree.ts';
+import { MOST_REPETITIONS, TIMING_FIELDS } from './fault-table.ts';
 
 /** Reads the `repeatEvery` and `times` of a fault entry. */
 export function readRepetition(

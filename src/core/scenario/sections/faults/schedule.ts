@@ -1,11 +1,11 @@
-import { faultNamed, keepsDown } from '../../../faults/traits.js';
-import { deploy } from '../../../faults/verbs/deploy.js';
-import type { Microseconds } from '../../../sim/message.js';
-import type { Distribution } from '../../../sim/random/distribution.js';
-import { readLeaf } from '../../fields/leaf.js';
-import { Problems } from '../../text/problem.js';
-import { isNone, type Tree, textOf, valueAt } from '../../text/tree.js';
-import { TIMING_FIELDS } from './fault-table.js';
+import { faultNamed, keepsDown } from '../../../faults/traits.ts';
+import { deploy } from '../../../faults/verbs/deploy.ts';
+import type { Microseconds } from '../../../sim/message.ts';
+import type { Distribution } from '../../../sim/random/distribution.ts';
+import { readLeaf } from '../../fields/leaf.ts';
+import { Problems } from '../../text/problem.ts';
+import { isNone, type Tree, textOf, valueAt } from '../../text/tree.ts';
+import { TIMING_FIELDS } from './fault-table.ts';
 
 /**
  * Returns the maximum of a distribution. For an unbounded distribution, the minimum is returned instead, because some

@@ -1,7 +1,7 @@
-import type { FaultSubject } from '../../../faults/fault.js';
-import { findPreset } from '../../registry.js';
-import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import type { Reading, Topology } from '../topology.js';
+import type { FaultSubject } from '../../../faults/fault.ts';
+import { findPreset } from '../../registry.ts';
+import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.ts';
+import type { Reading, Topology } from '../topology.ts';
 
 /** A setting that a whole cluster shares must also reach the service that models its store, so `all` includes that service. */
 export function withSharedSettings(

@@ -1,12 +1,12 @@
-import type { Target } from '../../../faults/fault.js';
-import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.js';
-import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import { readLeaf } from '../../fields/leaf.js';
-import { type Fix, renamedTo, renames, replacing } from '../../fixes/fix.js';
-import type { Problems } from '../../text/problem.js';
-import { checkKeys, listed, unknownName } from '../../text/section.js';
-import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.js';
-import { drawnFrom, kindsOf, rolesOf, rolesPlayed, type Topology } from '../topology.js';
+import type { Target } from '../../../faults/fault.ts';
+import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.ts';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
+import { readLeaf } from '../../fields/leaf.ts';
+import { type Fix, renamedTo, renames, replacing } from '../../fixes/fix.ts';
+import type { Problems } from '../../text/problem.ts';
+import { checkKeys, listed, unknownName } from '../../text/section.ts';
+import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.ts';
+import { drawnFrom, kindsOf, rolesOf, rolesPlayed, type Topology } from '../topology.ts';
 
 /**
  * Static information about a trigger event: whether it is a message that a fault can still change, and whether its

@@ -1,13 +1,13 @@
-import type { Target, Trigger } from '../../../faults/fault.js';
-import { MESSAGE_EVENTS, PATH_EVENTS } from '../../../faults/trigger-watch.js';
-import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import { renames, rewriting } from '../../fixes/fix.js';
-import type { Problems } from '../../text/problem.js';
-import { asMap, listed, readSection, unknownName } from '../../text/section.js';
-import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
-import type { Topology } from '../topology.js';
-import { MATCH_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from './fault-table.js';
-import { type EventParties, readTarget, type TargetContext } from './target.js';
+import type { Target, Trigger } from '../../../faults/fault.ts';
+import { MESSAGE_EVENTS, PATH_EVENTS } from '../../../faults/trigger-watch.ts';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
+import { renames, rewriting } from '../../fixes/fix.ts';
+import type { Problems } from '../../text/problem.ts';
+import { asMap, listed, readSection, unknownName } from '../../text/section.ts';
+import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.ts';
+import type { Topology } from '../topology.ts';
+import { MATCH_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from './fault-table.ts';
+import { type EventParties, readTarget, type TargetContext } from './target.ts';
 
 type EventName = keyof typeof TRIGGER_EVENTS;
 const EVENTS = Object.keys(TRIGGER_EVENTS) as readonly EventName[];

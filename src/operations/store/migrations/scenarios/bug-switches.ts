@@ -1,7 +1,7 @@
 // 2.0.0 had two fields that restored a bug of 1.x. A scenario that had one now runs without the bug.
-import { isStored } from '../stored.js';
-import { edited, fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { isStored } from '../stored.ts';
+import { edited, fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const SYNCS = 'disk.interruptSyncs';
 const COLLECTIONS = 'network.countCollections';

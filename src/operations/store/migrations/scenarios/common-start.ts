@@ -1,5 +1,5 @@
-import { withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 /** Up to 1.4.6, all nodes started at time 0, so their periodic timers were in step. */
 export const commonStart: ScenarioStep = {

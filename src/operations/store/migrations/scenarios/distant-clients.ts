@@ -1,11 +1,11 @@
-import { readLeaf } from '../../../../core/scenario/fields/leaf.js';
-import { LINK_FIELDS } from '../../../../core/scenario/fields/table.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { Problems } from '../../../../core/scenario/text/problem.js';
-import { sourceOf } from '../../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../../core/scenario/text/yaml.js';
-import { type Field, fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { readLeaf } from '../../../../core/scenario/fields/leaf.ts';
+import { LINK_FIELDS } from '../../../../core/scenario/fields/table.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { Problems } from '../../../../core/scenario/text/problem.ts';
+import { sourceOf } from '../../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../../core/scenario/text/yaml.ts';
+import { type Field, fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 /** Up to 1.4.6, a node or client that no region named had the default latency to every region. */
 export const unplacedNearby: ScenarioStep = {

@@ -5,8 +5,8 @@ import {
   type ConfigFile,
   pathFrom,
   type ScenarioText,
-} from '../../../../core/scenario/text/scenario-text.js';
-import type { ScenarioStep } from './step.js';
+} from '../../../../core/scenario/text/scenario-text.ts';
+import type { ScenarioStep } from './step.ts';
 
 const SEPARATOR_LINE = /^--- # splitbrain: extended file (.+)\n/m;
 const CONFIG_LINE = /^# splitbrain: configuration file (.*)\n?/gm;

@@ -12,13 +12,13 @@ import {
   parseDocument,
   type YAMLMap,
 } from 'yaml';
-import { collectLayers, variantsOf } from '../../../../core/scenario/layers/layers.js';
-import { fieldsSetBy } from '../../../../core/scenario/layers/merge.js';
-import type { Override } from '../../../../core/scenario/load.js';
-import { Problems } from '../../../../core/scenario/text/problem.js';
-import { textsOf, withTexts } from '../../../../core/scenario/text/scenario-text.js';
-import { depthOf } from '../../../../core/scenario/text/tree.js';
-import type { StoredScenario } from './step.js';
+import { collectLayers, variantsOf } from '../../../../core/scenario/layers/layers.ts';
+import { fieldsSetBy } from '../../../../core/scenario/layers/merge.ts';
+import type { Override } from '../../../../core/scenario/load.ts';
+import { Problems } from '../../../../core/scenario/text/problem.ts';
+import { textsOf, withTexts } from '../../../../core/scenario/text/scenario-text.ts';
+import { depthOf } from '../../../../core/scenario/text/tree.ts';
+import type { StoredScenario } from './step.ts';
 
 /** A value that a scenario writes: a whole file, a section, a field, or an item of a list. */
 export interface Field {

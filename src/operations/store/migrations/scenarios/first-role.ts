@@ -1,5 +1,5 @@
-import { withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 /** Up to 1.4.6, nodes started in the first of `heldRoles`, even if that was `leaderRole`. */
 export const firstRole: ScenarioStep = {

@@ -1,13 +1,13 @@
 // Up to 2.0.0, a protocol had the same default times on every network, and all clients had one default timeout.
 
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import { loadScenarios } from '../../../../core/scenario/load.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { documentOf } from '../../../../core/scenario/text/document.js';
-import { registryWith } from '../../../../protocols/registry-with.js';
-import { latenciesIn, sharedTimeoutUs, takesDefault } from './distant-clients.js';
-import { fieldsOf, withDefault } from './fields.js';
-import type { Origin, ScenarioStep, StoredScenario } from './step.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import { loadScenarios } from '../../../../core/scenario/load.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { documentOf } from '../../../../core/scenario/text/document.ts';
+import { registryWith } from '../../../../protocols/registry-with.ts';
+import { latenciesIn, sharedTimeoutUs, takesDefault } from './distant-clients.ts';
+import { fieldsOf, withDefault } from './fields.ts';
+import type { Origin, ScenarioStep, StoredScenario } from './step.ts';
 
 const DELAY = /^(network\.(latency|between|links)|disk\.sync)/;
 

@@ -1,7 +1,7 @@
-import { DURATION } from '../../../../core/scenario/fields/quantity.js';
-import { parseRange } from '../../../../core/scenario/fields/range.js';
-import { fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { DURATION } from '../../../../core/scenario/fields/quantity.ts';
+import { parseRange } from '../../../../core/scenario/fields/range.ts';
+import { fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const FOR_US = 10_000_000;
 

@@ -1,15 +1,15 @@
 // How releases up to 1.4.6 merged a scenario. A variant, the matrix and `--set` replaced the whole value at their path,
 // and every inherited axis applied. With `extends`, `regions` was merged, and nothing but `{}` removed a field.
-import type { Shapes } from '../../../../core/scenario/fields/shape.js';
-import { SCENARIO_FIELDS } from '../../../../core/scenario/fields/table.js';
-import { parseFiles, relocated } from '../../../../core/scenario/layers/extends.js';
-import { bugSetting, readOverrides } from '../../../../core/scenario/layers/flags.js';
-import { chosenAmong, definesVariants, type LayersInput } from '../../../../core/scenario/layers/layers.js';
-import type { Setting } from '../../../../core/scenario/layers/merge.js';
-import { changeAt, type Editor } from '../../../../core/scenario/layers/paths.js';
-import { readVariants, type Variant } from '../../../../core/scenario/layers/variants.js';
-import { normalised, pathInFull } from '../../../../core/scenario/text/normalise.js';
-import type { Problems } from '../../../../core/scenario/text/problem.js';
+import type { Shapes } from '../../../../core/scenario/fields/shape.ts';
+import { SCENARIO_FIELDS } from '../../../../core/scenario/fields/table.ts';
+import { parseFiles, relocated } from '../../../../core/scenario/layers/extends.ts';
+import { bugSetting, readOverrides } from '../../../../core/scenario/layers/flags.ts';
+import { chosenAmong, definesVariants, type LayersInput } from '../../../../core/scenario/layers/layers.ts';
+import type { Setting } from '../../../../core/scenario/layers/merge.ts';
+import { changeAt, type Editor } from '../../../../core/scenario/layers/paths.ts';
+import { readVariants, type Variant } from '../../../../core/scenario/layers/variants.ts';
+import { normalised, pathInFull } from '../../../../core/scenario/text/normalise.ts';
+import type { Problems } from '../../../../core/scenario/text/problem.ts';
 import {
   entryOf,
   isEmptyMap,
@@ -19,7 +19,7 @@ import {
   valueAt,
   withEntry,
   without,
-} from '../../../../core/scenario/text/tree.js';
+} from '../../../../core/scenario/text/tree.ts';
 
 const MERGED_BY_KEY = ['protocol', 'options', 'regions', 'expect.metrics'];
 const ALTERNATIVES: Readonly<Record<string, string>> = { 'run.seed': 'seeds', 'run.seeds': 'seed' };

@@ -1,5 +1,5 @@
-import { fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 /** Up to 1.4.6, the default `run.for` did not depend on periodic timers. */
 export const ignoredPeriods: ScenarioStep = {

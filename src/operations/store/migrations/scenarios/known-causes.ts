@@ -1,5 +1,5 @@
-import { edited } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { edited } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const RUNTIME_EXIT =
   /(?<=^exited .*) at (runtime\.exit.*|_[eE]xit \(.*\)|.+ \((lib)?(python|jvm|java|jli|node)[^():]*\))$/;

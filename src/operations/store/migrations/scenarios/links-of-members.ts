@@ -1,5 +1,5 @@
-import { edited } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { edited } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const END = /^(faults|nemesis|nemesis\.faults)\.\d+\.(link|block)\.(from|to)(\.\d+)?$/;
 

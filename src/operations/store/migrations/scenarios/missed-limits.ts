@@ -1,14 +1,14 @@
 // Up to 2.0.0, a missed default limit failed a seed. Now only a written one does, so a stored failure gets its limit written.
 
-import { loadScenarios } from '../../../../core/scenario/load.js';
-import { losesAtRandom } from '../../../../core/scenario/loses-messages.js';
-import { afterText, entryValueOf, hasDefaultLimit } from '../../../../core/scenario/sections/eventually.js';
-import { type Document, documentOf } from '../../../../core/scenario/text/document.js';
-import { registryWith } from '../../../../protocols/registry-with.js';
-import { isBefore, isStored } from '../stored.js';
-import { edited, withDefault } from './fields.js';
-import { fixedPhases } from './fixed-phases.js';
-import type { Failure, Origin, ScenarioStep, StoredScenario } from './step.js';
+import { loadScenarios } from '../../../../core/scenario/load.ts';
+import { losesAtRandom } from '../../../../core/scenario/loses-messages.ts';
+import { afterText, entryValueOf, hasDefaultLimit } from '../../../../core/scenario/sections/eventually.ts';
+import { type Document, documentOf } from '../../../../core/scenario/text/document.ts';
+import { registryWith } from '../../../../protocols/registry-with.ts';
+import { isBefore, isStored } from '../stored.ts';
+import { edited, withDefault } from './fields.ts';
+import { fixedPhases } from './fixed-phases.ts';
+import type { Failure, Origin, ScenarioStep, StoredScenario } from './step.ts';
 
 /** As an entry of `eventually` writes it. */
 interface Limit {

@@ -1,5 +1,5 @@
-import { edited, fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { edited, fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const PATH = 'expect.needsControl';
 

@@ -1,5 +1,5 @@
-import { edited, fieldsOf, withDefault } from './fields.js';
-import type { ScenarioStep, StoredScenario } from './step.js';
+import { edited, fieldsOf, withDefault } from './fields.ts';
+import type { ScenarioStep, StoredScenario } from './step.ts';
 
 type Options = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
-import { namesOf, withNewName } from '../names.js';
-import { edited, type Field, type FieldChange, fieldsOf } from './fields.js';
-import type { Origin, ScenarioStep, StoredScenario } from './step.js';
+import { namesOf, withNewName } from '../names.ts';
+import { edited, type Field, type FieldChange, fieldsOf } from './fields.ts';
+import type { Origin, ScenarioStep, StoredScenario } from './step.ts';
 
 /** The lists of `expect` whose items may be names of properties. Those of `sometimes` and `never` are marks. */
 const LISTS_PROPERTIES = /^expect\.(always|eventually|implied|violated|known)(\.\d+)?$/;

@@ -1,10 +1,10 @@
-import { collectLayers, type LayersInput, mergeLayers, variantsOf } from '../../../../core/scenario/layers/layers.js';
-import { type Document, writeDocument } from '../../../../core/scenario/text/document.js';
-import { Problems } from '../../../../core/scenario/text/problem.js';
-import { dataOf, without } from '../../../../core/scenario/text/tree.js';
-import { isStored } from '../stored.js';
-import { formerlyMerged, type MergedVariant } from './former-merge.js';
-import type { ScenarioStep, StoredScenario } from './step.js';
+import { collectLayers, type LayersInput, mergeLayers, variantsOf } from '../../../../core/scenario/layers/layers.ts';
+import { type Document, writeDocument } from '../../../../core/scenario/text/document.ts';
+import { Problems } from '../../../../core/scenario/text/problem.ts';
+import { dataOf, without } from '../../../../core/scenario/text/tree.ts';
+import { isStored } from '../stored.ts';
+import { formerlyMerged, type MergedVariant } from './former-merge.ts';
+import type { ScenarioStep, StoredScenario } from './step.ts';
 
 /** The fields of each selected variant, by its label. */
 type Results = readonly (readonly [label: string | null, fields: Document])[];

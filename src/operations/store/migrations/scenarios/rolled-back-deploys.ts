@@ -1,6 +1,6 @@
-import { isStored } from '../stored.js';
-import { edited } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { isStored } from '../stored.ts';
+import { edited } from './fields.ts';
+import type { ScenarioStep } from './step.ts';
 
 const ENTRY = /^(faults|nemesis|nemesis\.faults)\.\d+$/;
 

@@ -1,6 +1,6 @@
-import type { ProtocolDefinition } from '../../../../core/protocol/definition.js';
-import type { Override } from '../../../../core/scenario/load.js';
-import type { ScenarioText } from '../../../../core/scenario/text/scenario-text.js';
+import type { ProtocolDefinition } from '../../../../core/protocol/definition.ts';
+import type { Override } from '../../../../core/scenario/load.ts';
+import type { ScenarioText } from '../../../../core/scenario/text/scenario-text.ts';
 
 /** A scenario as a stored file has it, with the flags that selected and changed it. */
 export interface StoredScenario extends ScenarioText {

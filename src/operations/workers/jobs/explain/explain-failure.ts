@@ -1,17 +1,17 @@
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import { runSeedInterruptibly } from '../../../../core/runner/run.js';
-import { presentable } from '../../../../core/sim/plain-data.js';
-import { notationOf } from '../../../../report/counterexample/notation.js';
-import { prepareDiagnosis } from '../../../../report/diagnosis/index.js';
-import { fileWindowsIn } from '../../../../report/processes/find-windows.js';
-import { isLock } from '../../../../report/processes/stacks.js';
-import type { Job } from '../job.js';
-import { hasStacks, stacksAt } from '../programs/inspect.js';
-import { findWeakestCrash } from '../programs/weakest-crash.js';
-import { inspectWindows } from '../programs/windows.js';
-import { type Dependence, findDependence } from '../shrink/decisive.js';
-import type { Explanation, Failure } from './failure.js';
-import { explainMissedBound } from './missed-bound.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import { runSeedInterruptibly } from '../../../../core/runner/run.ts';
+import { presentable } from '../../../../core/sim/plain-data.ts';
+import { notationOf } from '../../../../report/counterexample/notation.ts';
+import { prepareDiagnosis } from '../../../../report/diagnosis/index.ts';
+import { fileWindowsIn } from '../../../../report/processes/find-windows.ts';
+import { isLock } from '../../../../report/processes/stacks.ts';
+import type { Job } from '../job.ts';
+import { hasStacks, stacksAt } from '../programs/inspect.ts';
+import { findWeakestCrash } from '../programs/weakest-crash.ts';
+import { inspectWindows } from '../programs/windows.ts';
+import { type Dependence, findDependence } from '../shrink/decisive.ts';
+import type { Explanation, Failure } from './failure.ts';
+import { explainMissedBound } from './missed-bound.ts';
 
 /**
  * Reruns the first failing seed with recording enabled. The job first yields the events that led to the violation. The

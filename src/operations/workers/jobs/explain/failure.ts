@@ -1,7 +1,7 @@
-import type { ScenarioResult } from '../../../../core/runner/result.js';
-import type { FirstFailure } from '../../../../core/runner/sweep/evidence.js';
-import type { FailureDetail } from '../../../../report/index.js';
-import { type Missed, whatWasMissed } from './missed-bound.js';
+import type { ScenarioResult } from '../../../../core/runner/result.ts';
+import type { FirstFailure } from '../../../../core/runner/sweep/evidence.ts';
+import type { FailureDetail } from '../../../../report/index.ts';
+import { type Missed, whatWasMissed } from './missed-bound.ts';
 
 /** A description of a scenario's failure, as plain data. */
 export interface Failure {

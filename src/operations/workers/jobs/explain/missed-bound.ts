@@ -1,11 +1,11 @@
-import { processOf } from '../../../../core/faults/traits.js';
-import { type Metric, metricNamed } from '../../../../core/metrics/metric.js';
-import type { RunResult, RunViolation, Sample, ScenarioResult, TraceRow } from '../../../../core/runner/result.js';
-import { runSeed } from '../../../../core/runner/run.js';
-import { metricsOfScenario } from '../../../../core/runner/scenario-metrics.js';
-import { isOutside } from '../../../../core/runner/sweep/bound-watch.js';
-import type { MetricExpectation, Scenario } from '../../../../core/scenario/scenario.js';
-import { notationOf } from '../../../../report/counterexample/notation.js';
+import { processOf } from '../../../../core/faults/traits.ts';
+import { type Metric, metricNamed } from '../../../../core/metrics/metric.ts';
+import type { RunResult, RunViolation, Sample, ScenarioResult, TraceRow } from '../../../../core/runner/result.ts';
+import { runSeed } from '../../../../core/runner/run.ts';
+import { metricsOfScenario } from '../../../../core/runner/scenario-metrics.ts';
+import { isOutside } from '../../../../core/runner/sweep/bound-watch.ts';
+import type { MetricExpectation, Scenario } from '../../../../core/scenario/scenario.ts';
+import { notationOf } from '../../../../report/counterexample/notation.ts';
 import {
   diagnose,
   type FailureDetail,
@@ -13,7 +13,7 @@ import {
   markSentence,
   outageInWords,
   sampleSentence,
-} from '../../../../report/index.js';
+} from '../../../../report/index.ts';
 
 type Explanation = Pick<FailureDetail, 'timeline' | 'example'>;
 

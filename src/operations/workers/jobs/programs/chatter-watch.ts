@@ -1,7 +1,7 @@
-import { instant } from '../../../../core/base/text/quantities.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
+import { instant } from '../../../../core/base/text/quantities.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
 
 /**
  * An exchange counts as endless once one link carries this many messages of one type within a second of virtual time.

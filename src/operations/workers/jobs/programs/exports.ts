@@ -1,12 +1,12 @@
 /** Lists the files that `replay --export` and `replay --core` write. */
 
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { SparseFile } from '../../../../core/sim/process/programs.js';
-import type { Simulation } from '../../../../core/sim/simulation.js';
-import { type FileImage, type Image, PAGE_BYTES, textOf } from '../../../../programs/index.js';
-import type { Core, Export } from '../../../../report/results/inspection.js';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { SparseFile } from '../../../../core/sim/process/programs.ts';
+import type { Simulation } from '../../../../core/sim/simulation.ts';
+import { type FileImage, type Image, PAGE_BYTES, textOf } from '../../../../programs/index.ts';
+import type { Core, Export } from '../../../../report/results/inspection.ts';
 
 /** A path is relative to the output directory, and has one character per byte. A directory precedes its contents. */
 export type Entry = { readonly path: string } & (

@@ -1,12 +1,12 @@
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import { SteppedRun } from '../../../../core/runner/stepped-run.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import type { Microseconds } from '../../../../core/sim/message.js';
-import type { Simulation } from '../../../../core/sim/simulation.js';
-import type { Inspection, NodeStacks } from '../../../../report/results/inspection.js';
-import type { Job } from '../job.js';
-import { coresOf, FileWatch, type WriteEntries } from './exports.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import { SteppedRun } from '../../../../core/runner/stepped-run.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Microseconds } from '../../../../core/sim/message.ts';
+import type { Simulation } from '../../../../core/sim/simulation.ts';
+import type { Inspection, NodeStacks } from '../../../../report/results/inspection.ts';
+import type { Job } from '../job.ts';
+import { coresOf, FileWatch, type WriteEntries } from './exports.ts';
 
 export interface InspectInput {
   readonly seed: number;

@@ -1,19 +1,19 @@
 // Many programs do not promise to survive a power failure. A report therefore says whether a milder crash fails too.
-import { faultNamed } from '../../../../core/faults/traits.js';
-import { crash, restart } from '../../../../core/faults/verbs/crash.js';
-import { kill } from '../../../../core/faults/verbs/terminate.js';
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import type { RunRecord, RunResult } from '../../../../core/runner/result.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import { isCheap } from '../../../../core/runner/work.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../../../programs/index.js';
-import { fileRecordOf } from '../../../../report/processes/file-records.js';
-import type { WeakestCrash } from '../../../../report/results/shrinking.js';
-import type { DecisivePlan } from '../shrink/decisive.js';
-import { type Fields, faultsOf } from '../shrink/passes.js';
-import { pinned } from '../shrink/pin.js';
-import { Trial } from '../shrink/trial.js';
+import { faultNamed } from '../../../../core/faults/traits.ts';
+import { crash, restart } from '../../../../core/faults/verbs/crash.ts';
+import { kill } from '../../../../core/faults/verbs/terminate.ts';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import type { RunRecord, RunResult } from '../../../../core/runner/result.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import { isCheap } from '../../../../core/runner/work.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { PROCESS_OPTION, type ProcessOptions } from '../../../../programs/index.ts';
+import { fileRecordOf } from '../../../../report/processes/file-records.ts';
+import type { WeakestCrash } from '../../../../report/results/shrinking.ts';
+import type { DecisivePlan } from '../shrink/decisive.ts';
+import { type Fields, faultsOf } from '../shrink/passes.ts';
+import { pinned } from '../shrink/pin.ts';
+import { Trial } from '../shrink/trial.ts';
 
 const POWER_FAILURES: readonly string[] = [crash.verb, restart.verb];
 

@@ -1,22 +1,22 @@
-import { execute } from '../../../../core/runner/run.js';
-import { SteppedRun } from '../../../../core/runner/stepped-run.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { FILES } from '../../../../core/sim/disk/file-record.js';
-import type { NodeDisk } from '../../../../core/sim/disk/node-disk.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Wait } from '../../../../core/sim/process/programs.js';
-import type { Simulation } from '../../../../core/sim/simulation.js';
-import type { Storage } from '../../../../programs/index.js';
+import { execute } from '../../../../core/runner/run.ts';
+import { SteppedRun } from '../../../../core/runner/stepped-run.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { FILES } from '../../../../core/sim/disk/file-record.ts';
+import type { NodeDisk } from '../../../../core/sim/disk/node-disk.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Wait } from '../../../../core/sim/process/programs.ts';
+import type { Simulation } from '../../../../core/sim/simulation.ts';
+import type { Storage } from '../../../../programs/index.ts';
 import {
   type FileWindow,
   fileOperationOf,
   isFailedCall,
   operationInWords,
   type Suspect,
-} from '../../../../report/processes/file-windows.js';
-import type { Job } from '../job.js';
+} from '../../../../report/processes/file-windows.ts';
+import type { Job } from '../job.ts';
 
 /** How long after a window a program may take to make its next file operation. */
 const NEXT_WITHIN_US = 1_000_000;

@@ -1,11 +1,11 @@
-import type { Diagnostic, RunResult, ScenarioResult } from '../../../../core/runner/result.js';
-import { areSiblings, mayBeControl, type Swept, sweptOf } from '../../../../core/runner/sweep/control-variants.js';
-import { type RunStore, Sweep } from '../../../../core/runner/sweep/sweep.js';
-import { diagnosticOf, IN_REASON } from '../../../../core/runner/verdict/facts.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { countSeeds } from '../../../../core/scenario/sections/seeds.js';
-import type { SeedOutcome } from './run-one.js';
-import type { SeedSelection } from './seeds.js';
+import type { Diagnostic, RunResult, ScenarioResult } from '../../../../core/runner/result.ts';
+import { areSiblings, mayBeControl, type Swept, sweptOf } from '../../../../core/runner/sweep/control-variants.ts';
+import { type RunStore, Sweep } from '../../../../core/runner/sweep/sweep.ts';
+import { diagnosticOf, IN_REASON } from '../../../../core/runner/verdict/facts.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { countSeeds } from '../../../../core/scenario/sections/seeds.ts';
+import type { SeedOutcome } from './run-one.ts';
+import type { SeedSelection } from './seeds.ts';
 
 /** One scenario and the seeds to run for it. */
 export interface ScenarioSeeds {

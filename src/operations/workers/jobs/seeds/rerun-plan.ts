@@ -1,9 +1,9 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import { needsShifts, SHIFTS, shiftsOfOneSeed } from '../../../../core/runner/reruns/shift.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { countSeeds } from '../../../../core/scenario/sections/seeds.js';
-import { eachSeed, type SeedSelection } from './seeds.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import { needsShifts, SHIFTS, shiftsOfOneSeed } from '../../../../core/runner/reruns/shift.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { countSeeds } from '../../../../core/scenario/sections/seeds.ts';
+import { eachSeed, type SeedSelection } from './seeds.ts';
 
 export type Rerun =
   /** Compares two further runs. A difference fails the seed if determinism is required, and is otherwise a warning. */

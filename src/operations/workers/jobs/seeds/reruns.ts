@@ -1,14 +1,14 @@
-import { type Divergence, findDivergenceInTurns } from '../../../../core/runner/checks/determinism.js';
-import { pluginOf } from '../../../../core/runner/plugin.js';
-import { runShifted } from '../../../../core/runner/reruns/shift.js';
-import type { RunResult, RunViolation } from '../../../../core/runner/result.js';
-import { runSeedInterruptibly } from '../../../../core/runner/run.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import { withFacts } from '../../../../core/runner/verdict/seed-facts.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import type { Isolation } from '../job.js';
-import type { Rerun } from './rerun-plan.js';
-import type { SeedOutcome } from './run-one.js';
+import { type Divergence, findDivergenceInTurns } from '../../../../core/runner/checks/determinism.ts';
+import { pluginOf } from '../../../../core/runner/plugin.ts';
+import { runShifted } from '../../../../core/runner/reruns/shift.ts';
+import type { RunResult, RunViolation } from '../../../../core/runner/result.ts';
+import { runSeedInterruptibly } from '../../../../core/runner/run.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import { withFacts } from '../../../../core/runner/verdict/seed-facts.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Isolation } from '../job.ts';
+import type { Rerun } from './rerun-plan.ts';
+import type { SeedOutcome } from './run-one.ts';
 
 const DETERMINISM = 'determinism';
 

@@ -1,9 +1,9 @@
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import { runSeedInterruptibly, type SeedRun } from '../../../../core/runner/run.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import type { World } from '../../../../core/sim/world.js';
-import { ChatterWatch } from '../programs/chatter-watch.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import { runSeedInterruptibly, type SeedRun } from '../../../../core/runner/run.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { ChatterWatch } from '../programs/chatter-watch.ts';
 
 /** How each seed of a sweep is run. */
 export interface SeedOptions {

@@ -1,5 +1,5 @@
-import { countSeeds } from '../../../../core/scenario/sections/seeds.js';
-import { eachSeed, type SeedSelection } from './seeds.js';
+import { countSeeds } from '../../../../core/scenario/sections/seeds.ts';
+import { eachSeed, type SeedSelection } from './seeds.ts';
 
 /** Consecutive seeds of one scenario. */
 export interface Batch {

@@ -1,7 +1,7 @@
-import type { Isolation, Job } from '../job.js';
-import type { RerunPlan } from './rerun-plan.js';
-import { withReruns } from './reruns.js';
-import { runOne, type SeedOptions, type SeedOutcome } from './run-one.js';
+import type { Isolation, Job } from '../job.ts';
+import type { RerunPlan } from './rerun-plan.ts';
+import { withReruns } from './reruns.ts';
+import { runOne, type SeedOptions, type SeedOutcome } from './run-one.ts';
 
 export interface SeedsInput extends SeedOptions {
   readonly seeds: readonly number[];

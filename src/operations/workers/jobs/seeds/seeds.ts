@@ -1,8 +1,8 @@
-import { UsageError } from '../../../../core/options/usage-error.js';
-import type { Scenario, SeedRange } from '../../../../core/scenario/scenario.js';
-import { countSeeds, parseSeedItem, parseSeeds } from '../../../../core/scenario/sections/seeds.js';
-import { hashText } from '../../../../core/sim/hash.js';
-import { withCommas } from '../../../../report/terminal/text.js';
+import { UsageError } from '../../../../core/options/usage-error.ts';
+import type { Scenario, SeedRange } from '../../../../core/scenario/scenario.ts';
+import { countSeeds, parseSeedItem, parseSeeds } from '../../../../core/scenario/sections/seeds.ts';
+import { hashText } from '../../../../core/sim/hash.ts';
+import { withCommas } from '../../../../report/terminal/text.ts';
 
 /** The seeds to run, and whether they are only a subset of the scenario's seeds. */
 export interface SeedSelection {

@@ -1,5 +1,5 @@
-import type { RunResult } from '../../../../core/runner/result.js';
-import { workOf } from '../../../../core/runner/work.js';
+import type { RunResult } from '../../../../core/runner/result.ts';
+import { workOf } from '../../../../core/runner/work.ts';
 
 /** Automatic shrinking may cost as much as this many runs of the failing seed, unless the budget is renewed. */
 const BUDGET_RUNS = 60;

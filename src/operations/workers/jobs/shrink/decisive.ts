@@ -1,15 +1,15 @@
-import { faultNamed } from '../../../../core/faults/traits.js';
-import { timeLimitsOf } from '../../../../core/runner/extra-time/time-limits.js';
-import type { FaultEpisode, Intercepted, RunRecord, RunResult, TraceRow } from '../../../../core/runner/result.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Document, Registry } from '../../../../core/scenario/index.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { valueInWords } from '../../../../report/counterexample/states.js';
-import { entryAt } from '../../../../report/faults-in-words.js';
-import type { Decisive, Failing, NeededFault, Needs } from '../../../../report/results/shrinking.js';
-import { DISTURBANCES, faultsOf } from './passes.js';
-import { pinned } from './pin.js';
-import { Trial } from './trial.js';
+import { faultNamed } from '../../../../core/faults/traits.ts';
+import { timeLimitsOf } from '../../../../core/runner/extra-time/time-limits.ts';
+import type { FaultEpisode, Intercepted, RunRecord, RunResult, TraceRow } from '../../../../core/runner/result.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Document, Registry } from '../../../../core/scenario/index.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { valueInWords } from '../../../../report/counterexample/states.ts';
+import { entryAt } from '../../../../report/faults-in-words.ts';
+import type { Decisive, Failing, NeededFault, Needs } from '../../../../report/results/shrinking.ts';
+import { DISTURBANCES, faultsOf } from './passes.ts';
+import { pinned } from './pin.ts';
+import { Trial } from './trial.ts';
 
 /**
  * The search takes place while a report is being generated, so both its number of runs and its total number of events

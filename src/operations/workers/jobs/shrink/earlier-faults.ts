@@ -1,8 +1,8 @@
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Failing } from '../../../../report/results/shrinking.js';
-import { ending, type Fields, faultsOf, fieldsOf } from './passes.js';
-import { durationOf } from './times.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Failing } from '../../../../report/results/shrinking.ts';
+import { ending, type Fields, faultsOf, fieldsOf } from './passes.ts';
+import { durationOf } from './times.ts';
 
 /** A period is worth shortening if it is at least this fraction of the fault phase, and at least this long. */
 const UNEVENTFUL = { fraction: 0.2, leastUs: 200_000 } as const;

@@ -1,5 +1,5 @@
-import type { Job } from '../job.js';
-import { Trial, type Wanted } from './trial.js';
+import type { Job } from '../job.ts';
+import { Trial, type Wanted } from './trial.ts';
 
 export interface FailureRateInput {
   readonly wanted: Wanted;

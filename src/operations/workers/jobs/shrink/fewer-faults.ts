@@ -1,7 +1,7 @@
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Failing } from '../../../../report/results/shrinking.js';
-import { cutAtViolation, excerpts, faultsOf, withoutTriggers } from './passes.js';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Failing } from '../../../../report/results/shrinking.ts';
+import { cutAtViolation, excerpts, faultsOf, withoutTriggers } from './passes.ts';
 
 /** Runs a candidate with the current seed and up to `otherSeeds` others. If it fails, it becomes the current result. */
 export type Attempt = (candidate: Document, otherSeeds: number) => Interruptible<Failing | null>;

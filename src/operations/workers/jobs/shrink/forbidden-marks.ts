@@ -1,6 +1,6 @@
 // A mark in `expect.never` fails a sweep without violating a property. Shrinking treats it as a violation.
-import type { RunResult, RunViolation, TraceRow } from '../../../../core/runner/result.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
+import type { RunResult, RunViolation, TraceRow } from '../../../../core/runner/result.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
 
 const PREFIX = 'never ';
 

@@ -1,8 +1,8 @@
-import type { RunViolation } from '../../../../core/runner/result.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Failing } from '../../../../report/results/shrinking.js';
-import { forbiddenMarkOf } from './forbidden-marks.js';
-import { fieldsOf } from './passes.js';
+import type { RunViolation } from '../../../../core/runner/result.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Failing } from '../../../../report/results/shrinking.ts';
+import { forbiddenMarkOf } from './forbidden-marks.ts';
+import { fieldsOf } from './passes.ts';
 
 /** Whether `expect.always` checks the violated property, and its name alone identifies the finding. */
 export function isListedSafety({ kind, property, cause }: RunViolation): boolean {

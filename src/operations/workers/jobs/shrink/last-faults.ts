@@ -1,8 +1,8 @@
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Failing } from '../../../../report/results/shrinking.js';
-import { withNemesisBetween } from './nemesis-windows.js';
-import { ending, faultsOf, fieldsOf } from './passes.js';
-import { durationOf } from './times.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Failing } from '../../../../report/results/shrinking.ts';
+import { withNemesisBetween } from './nemesis-windows.ts';
+import { ending, faultsOf, fieldsOf } from './passes.ts';
+import { durationOf } from './times.ts';
 
 /** The numbers of faults before the violation that successive candidates keep. */
 const KEPT_FAULTS = [5, 10];

@@ -1,6 +1,6 @@
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import { durationOf } from './times.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { durationOf } from './times.ts';
 
 /** Narrows the `between` of each nemesis entry to an interval, and removes the entries that lie outside it. */
 export function withNemesisBetween(document: Document, fromUs: number, untilUs: number): Document {

@@ -1,11 +1,11 @@
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import { faultNamed } from '../../../../core/faults/traits.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import { workloads } from '../../../../core/workloads/registry.js';
-import { keySettingsOf } from '../../../../core/workloads/workload.js';
-import type { Failing } from '../../../../report/results/shrinking.js';
-import { withNemesisBetween } from './nemesis-windows.js';
-import { durationOf } from './times.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import { faultNamed } from '../../../../core/faults/traits.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { workloads } from '../../../../core/workloads/registry.ts';
+import { keySettingsOf } from '../../../../core/workloads/workload.ts';
+import type { Failing } from '../../../../report/results/shrinking.ts';
+import { withNemesisBetween } from './nemesis-windows.ts';
+import { durationOf } from './times.ts';
 
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
 export type Pass = (failing: Failing) => Iterable<Document>;

@@ -1,14 +1,14 @@
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import { faults as allFaults } from '../../../../core/faults/registry.js';
-import { faultNamed } from '../../../../core/faults/traits.js';
-import type { FaultEpisode, RunResult, TraceRow } from '../../../../core/runner/result.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { NEMESIS_FIELDS, TIMING_FIELDS } from '../../../../core/scenario/sections/faults/fault-table.js';
-import { mixNamed } from '../../../../core/scenario/sections/faults/mixes.js';
-import { Problems } from '../../../../core/scenario/text/problem.js';
-import { dataOf, sourceOf } from '../../../../core/scenario/text/tree.js';
-import { parseYaml } from '../../../../core/scenario/text/yaml.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import { faults as allFaults } from '../../../../core/faults/registry.ts';
+import { faultNamed } from '../../../../core/faults/traits.ts';
+import type { FaultEpisode, RunResult, TraceRow } from '../../../../core/runner/result.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { NEMESIS_FIELDS, TIMING_FIELDS } from '../../../../core/scenario/sections/faults/fault-table.ts';
+import { mixNamed } from '../../../../core/scenario/sections/faults/mixes.ts';
+import { Problems } from '../../../../core/scenario/text/problem.ts';
+import { dataOf, sourceOf } from '../../../../core/scenario/text/tree.ts';
+import { parseYaml } from '../../../../core/scenario/text/yaml.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,14 +1,14 @@
-import { runSeedInterruptibly } from '../../../../core/runner/run.js';
-import { type Document, loadScenarios } from '../../../../core/scenario/index.js';
-import { shrunkName } from '../../../../core/scenario/shrunk-name.js';
-import { notationOf } from '../../../../report/counterexample/notation.js';
-import { shrunkComment } from '../../../../report/counterexample/shrunk.js';
-import { fileWindowsIn } from '../../../../report/processes/find-windows.js';
-import type { Shrunk, StopName } from '../../../../report/results/shrinking.js';
-import type { Job } from '../job.js';
-import { inspectWindows } from '../programs/windows.js';
-import { located } from './forbidden-marks.js';
-import { ShrinkSearch } from './shrink.js';
+import { runSeedInterruptibly } from '../../../../core/runner/run.ts';
+import { type Document, loadScenarios } from '../../../../core/scenario/index.ts';
+import { shrunkName } from '../../../../core/scenario/shrunk-name.ts';
+import { notationOf } from '../../../../report/counterexample/notation.ts';
+import { shrunkComment } from '../../../../report/counterexample/shrunk.ts';
+import { fileWindowsIn } from '../../../../report/processes/find-windows.ts';
+import type { Shrunk, StopName } from '../../../../report/results/shrinking.ts';
+import type { Job } from '../job.ts';
+import { inspectWindows } from '../programs/windows.ts';
+import { located } from './forbidden-marks.ts';
+import { ShrinkSearch } from './shrink.ts';
 
 export interface ShrinkInput {
   readonly seed: number;

@@ -1,23 +1,23 @@
-import { asDuration } from '../../../../core/base/text/written-durations.js';
-import { findLiveness } from '../../../../core/checkers/liveness/registry.js';
-import { isOptional } from '../../../../core/runner/checks/examined.js';
-import type { RunResult, TraceRow } from '../../../../core/runner/result.js';
-import { runSeedInterruptibly } from '../../../../core/runner/run.js';
-import { type Interruptible, withoutPause } from '../../../../core/runner/turns.js';
-import { isCheap, isCostly, workOf } from '../../../../core/runner/work.js';
-import { type Document, loadScenarios } from '../../../../core/scenario/index.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { afterText, hasDefaultLimit } from '../../../../core/scenario/sections/eventually.js';
-import { isEqual } from '../../../../core/sim/plain-data.js';
-import type { Failing, Shrunk, StopName } from '../../../../report/results/shrinking.js';
-import { withPlainStates } from '../record.js';
-import { WorkBudget } from './budget.js';
-import { type Dependence, dependenceOf, UNKNOWN } from './decisive.js';
-import { earlierFaults } from './earlier-faults.js';
-import { removeChunks, removeFaults } from './fewer-faults.js';
-import { forbiddenMarkOf, violationsOf } from './forbidden-marks.js';
-import { alsoChecking, isListedSafety, violatedLater } from './further-violations.js';
-import { lastFaults } from './last-faults.js';
+import { asDuration } from '../../../../core/base/text/written-durations.ts';
+import { findLiveness } from '../../../../core/checkers/liveness/registry.ts';
+import { isOptional } from '../../../../core/runner/checks/examined.ts';
+import type { RunResult, TraceRow } from '../../../../core/runner/result.ts';
+import { runSeedInterruptibly } from '../../../../core/runner/run.ts';
+import { type Interruptible, withoutPause } from '../../../../core/runner/turns.ts';
+import { isCheap, isCostly, workOf } from '../../../../core/runner/work.ts';
+import { type Document, loadScenarios } from '../../../../core/scenario/index.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { afterText, hasDefaultLimit } from '../../../../core/scenario/sections/eventually.ts';
+import { isEqual } from '../../../../core/sim/plain-data.ts';
+import type { Failing, Shrunk, StopName } from '../../../../report/results/shrinking.ts';
+import { withPlainStates } from '../record.ts';
+import { WorkBudget } from './budget.ts';
+import { type Dependence, dependenceOf, UNKNOWN } from './decisive.ts';
+import { earlierFaults } from './earlier-faults.ts';
+import { removeChunks, removeFaults } from './fewer-faults.ts';
+import { forbiddenMarkOf, violationsOf } from './forbidden-marks.ts';
+import { alsoChecking, isListedSafety, violatedLater } from './further-violations.ts';
+import { lastFaults } from './last-faults.ts';
 import {
   earlierEnd,
   ending,
@@ -30,10 +30,10 @@ import {
   simplerSetting,
   undisturbed,
   withoutTriggers,
-} from './passes.js';
-import { pinned } from './pin.js';
-import { stopsAsViolations, warnedStopOf } from './stops.js';
-import { Trial, type TrialPlan } from './trial.js';
+} from './passes.ts';
+import { pinned } from './pin.ts';
+import { stopsAsViolations, warnedStopOf } from './stops.ts';
+import { Trial, type TrialPlan } from './trial.ts';
 
 /**
  * The linearizability checker's budget for a candidate: a tenth of the usual budget. A candidate that needs more would

@@ -1,10 +1,10 @@
 // A stop that is only a warning or a note violates no property. Shrinking treats it as a violation of liveness.
 
-import type { RunResult, RunViolation } from '../../../../core/runner/result.js';
-import { factsOf, isStop, type SeedFact } from '../../../../core/runner/verdict/seed-facts.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { severityOf } from '../../../../core/verdicts/table.js';
-import type { StopName } from '../../../../report/results/shrinking.js';
+import type { RunResult, RunViolation } from '../../../../core/runner/result.ts';
+import { factsOf, isStop, type SeedFact } from '../../../../core/runner/verdict/seed-facts.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { severityOf } from '../../../../core/verdicts/table.ts';
+import type { StopName } from '../../../../report/results/shrinking.ts';
 
 /** Returns the stops of a run, or none if the run fails, because the failure may be their cause. */
 export function stopsOf(result: RunResult): readonly SeedFact[] {

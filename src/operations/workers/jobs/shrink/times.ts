@@ -1,4 +1,4 @@
-import { DURATION, parseQuantity } from '../../../../core/scenario/fields/quantity.js';
+import { DURATION, parseQuantity } from '../../../../core/scenario/fields/quantity.ts';
 
 /** Converts a plain duration to microseconds. Returns null for a range or any other value. */
 export function durationOf(value: unknown): number | null {

@@ -1,16 +1,16 @@
-import { LiveRun } from '../../../../core/runner/live-run.js';
-import { resultOfRun } from '../../../../core/runner/phases/result-of-run.js';
-import type { RunViolation, Verdict } from '../../../../core/runner/result.js';
-import { execute } from '../../../../core/runner/run.js';
-import type { Extent } from '../../../../core/runner/run-result.js';
-import type { Interruptible } from '../../../../core/runner/turns.js';
-import { type Document, loadScenarios, type Registry } from '../../../../core/scenario/index.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { hasDeadline } from '../../../../core/scenario/sections/eventually.js';
-import type { Failing, StopName } from '../../../../report/results/shrinking.js';
-import type { WorkBudget } from './budget.js';
-import { violationsOf } from './forbidden-marks.js';
-import { stopsAsViolations } from './stops.js';
+import { LiveRun } from '../../../../core/runner/live-run.ts';
+import { resultOfRun } from '../../../../core/runner/phases/result-of-run.ts';
+import type { RunViolation, Verdict } from '../../../../core/runner/result.ts';
+import { execute } from '../../../../core/runner/run.ts';
+import type { Extent } from '../../../../core/runner/run-result.ts';
+import type { Interruptible } from '../../../../core/runner/turns.ts';
+import { type Document, loadScenarios, type Registry } from '../../../../core/scenario/index.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { hasDeadline } from '../../../../core/scenario/sections/eventually.ts';
+import type { Failing, StopName } from '../../../../report/results/shrinking.ts';
+import type { WorkBudget } from './budget.ts';
+import { violationsOf } from './forbidden-marks.ts';
+import { stopsAsViolations } from './stops.ts';
 
 /** The violation that a smaller scenario must reproduce. */
 export interface Wanted {

@@ -1,5 +1,5 @@
 // The checks that Node's `Headers`, `Request` and `Response` make of their arguments.
-import { AbortSignal } from '../events.js';
+import { AbortSignal } from '../events.ts';
 
 const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/;
 const OUTER_WHITE_SPACE = /^[\t\n\r ]+|[\t\n\r ]+$/g;

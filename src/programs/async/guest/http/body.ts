@@ -1,6 +1,6 @@
 import { ReadableStream } from 'web-streams-polyfill';
-import { Buffer, bytesOf } from '../buffer.js';
-import { current } from '../state.js';
+import { Buffer, bytesOf } from '../buffer.ts';
+import { current } from '../state.ts';
 
 /** A complete HTTP body. String bodies are not converted to bytes, so that traces can show them. */
 export type Content = string | Uint8Array | null;

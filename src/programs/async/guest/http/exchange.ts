@@ -1,17 +1,17 @@
 import { ReadableStream, type ReadableStreamDefaultController } from 'web-streams-polyfill';
-import { copyToProgram } from '../../../os/data.js';
-import type { Endpoint } from '../../../os/net/endpoint.js';
-import { HttpLabeller } from '../../../os/net/http-labels.js';
-import { dotted } from '../../../os/net/names.js';
-import type { Connection } from '../../../os/net/tcp.js';
-import { Buffer } from '../buffer.js';
-import type { AbortSignal } from '../events.js';
-import { unsupported } from '../state.js';
-import { startTimer, stopTimer } from '../timers.js';
-import { type ByteStream, type Content, readAll, toBytes } from './body.js';
-import type { SentRequest, SentResponse } from './handler.js';
-import { isWhole } from './messages.js';
-import { type Head, HttpParser, pairsOf } from './parser.js';
+import { copyToProgram } from '../../../os/data.ts';
+import type { Endpoint } from '../../../os/net/endpoint.ts';
+import { HttpLabeller } from '../../../os/net/http-labels.ts';
+import { dotted } from '../../../os/net/names.ts';
+import type { Connection } from '../../../os/net/tcp.ts';
+import { Buffer } from '../buffer.ts';
+import type { AbortSignal } from '../events.ts';
+import { unsupported } from '../state.ts';
+import { startTimer, stopTimer } from '../timers.ts';
+import { type ByteStream, type Content, readAll, toBytes } from './body.ts';
+import type { SentRequest, SentResponse } from './handler.ts';
+import { isWhole } from './messages.ts';
+import { type Head, HttpParser, pairsOf } from './parser.ts';
 
 /**
  * The timeouts of Node's `fetch`. The response timeout applies to the head of a response and to each pause in its body.

@@ -1,10 +1,10 @@
-import type { Endpoint } from '../../../os/net/endpoint.js';
-import type { AbortSignal } from '../events.js';
-import { refuseOptions } from '../missing.js';
-import { unsupported } from '../state.js';
-import { hasCredentials } from './arguments.js';
-import { Exchange, type Incoming, type Outgoing } from './exchange.js';
-import { whyForbidden } from './forbidden.js';
+import type { Endpoint } from '../../../os/net/endpoint.ts';
+import type { AbortSignal } from '../events.ts';
+import { refuseOptions } from '../missing.ts';
+import { unsupported } from '../state.ts';
+import { hasCredentials } from './arguments.ts';
+import { Exchange, type Incoming, type Outgoing } from './exchange.ts';
+import { whyForbidden } from './forbidden.ts';
 import {
   isWhole,
   REDIRECT_STATUSES,
@@ -14,7 +14,7 @@ import {
   sourceOf,
   takeBody,
   withImmutableHeaders,
-} from './messages.js';
+} from './messages.ts';
 
 /** The limit of Node's `fetch`. */
 const MAX_REDIRECTS = 20;

@@ -1,5 +1,5 @@
 // The requests that Node's `fetch` rejects before it connects.
-import { isFieldText, isToken } from './arguments.js';
+import { isFieldText, isToken } from './arguments.ts';
 
 /** The ports of other protocols, which the Fetch standard calls bad ports. */
 const BAD_PORTS = new Set(

@@ -1,9 +1,9 @@
 // `node.http` receives each request, and returns each response, as a single segment.
-import { copyToProgram } from '../../../os/data.js';
-import type { Endpoint } from '../../../os/net/endpoint.js';
-import { inspect } from '../console.js';
-import { type Content, readAll } from './body.js';
-import { type HeaderList, Headers, isWhole, Request, Response, sourceOf, takeBody } from './messages.js';
+import { copyToProgram } from '../../../os/data.ts';
+import type { Endpoint } from '../../../os/net/endpoint.ts';
+import { inspect } from '../console.ts';
+import { type Content, readAll } from './body.ts';
+import { type HeaderList, Headers, isWhole, Request, Response, sourceOf, takeBody } from './messages.ts';
 
 export interface SentRequest {
   readonly method: string;

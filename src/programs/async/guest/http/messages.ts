@@ -1,5 +1,5 @@
-import { AbortSignal } from '../events.js';
-import { FormData, multipartOf } from '../web/form-data.js';
+import { AbortSignal } from '../events.ts';
+import { FormData, multipartOf } from '../web/form-data.ts';
 import {
   checkRequestInit,
   checkRequestMode,
@@ -10,8 +10,8 @@ import {
   parsedUrl,
   requestMethod,
   requestUrl,
-} from './arguments.js';
-import { Blob, BodySource, type ByteStream, type Content, readAll, toBytes } from './body.js';
+} from './arguments.ts';
+import { Blob, BodySource, type ByteStream, type Content, readAll, toBytes } from './body.ts';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 type HeadersInit = Iterable<readonly string[]> | Readonly<Record<string, unknown>>;

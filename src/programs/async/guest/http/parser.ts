@@ -1,5 +1,5 @@
-import { parseRequestLine, parseStatusLine } from '../../../../core/base/text/http-lines.js';
-import { Buffer } from '../buffer.js';
+import { parseRequestLine, parseStatusLine } from '../../../../core/base/text/http-lines.ts';
+import { Buffer } from '../buffer.ts';
 
 export interface Head {
   /** The method, target and version of a request, or the version, status and reason of a response. */

@@ -1,4 +1,4 @@
-import { isDeepEqual } from './deep-equal.js';
+import { isDeepEqual } from './deep-equal.ts';
 
 const assert = require('assert/build/assert.js');
 

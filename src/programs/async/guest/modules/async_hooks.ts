@@ -1,5 +1,5 @@
 // The runtime carries one immutable map of stores through promise jobs, ticks, timers and sockets.
-import { system } from './support.js';
+import { system } from './support.ts';
 
 const { bindContext, context } = system;
 

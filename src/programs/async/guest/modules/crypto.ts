@@ -1,6 +1,6 @@
 import type { CHash } from '@noble/hashes/utils.js';
-import { codedError } from './errors.js';
-import { bufferOf, type Data, popCallback, system } from './support.js';
+import { codedError } from './errors.ts';
+import { bufferOf, type Data, popCallback, system } from './support.ts';
 
 type Encoding = BufferEncoding | 'buffer';
 

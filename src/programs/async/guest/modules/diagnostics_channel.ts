@@ -1,5 +1,5 @@
 // Of Node's own modules, only `node:http` publishes.
-import { system } from './support.js';
+import { system } from './support.ts';
 
 type Name = string | symbol;
 type Subscriber = (message: unknown, name: Name) => void;

@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
-import { abortError } from './errors.js';
-import { system } from './support.js';
+import { abortError } from './errors.ts';
+import { system } from './support.ts';
 
 type Source = EventEmitter | EventTarget;
 type Listener = (...args: unknown[]) => void;

@@ -1,5 +1,5 @@
-import { addressOf, LOOPBACK_ADDRESS } from '../../../os/net/names.js';
-import { system } from './support.js';
+import { addressOf, LOOPBACK_ADDRESS } from '../../../os/net/names.ts';
+import { system } from './support.ts';
 
 const MEMORY_BYTES = 2 ** 32;
 

@@ -1,4 +1,4 @@
-import { system } from './support.js';
+import { system } from './support.ts';
 
 export default Object.assign(require('path-browserify'), {
   win32: system.missing('node:path.win32', 'node:path'),

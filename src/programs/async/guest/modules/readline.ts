@@ -1,7 +1,7 @@
 import { EventEmitter, on } from 'node:events';
 import type { Readable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
-import { listenTo, system } from './support.js';
+import { listenTo, system } from './support.ts';
 
 /** Splits a stream into lines. Terminals are not simulated. */
 class Interface extends EventEmitter {

@@ -1,4 +1,4 @@
-import { bufferOf, waitForEnd } from './support.js';
+import { bufferOf, waitForEnd } from './support.ts';
 
 type Source = AsyncIterable<unknown>;
 

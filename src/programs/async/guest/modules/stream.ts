@@ -1,5 +1,5 @@
 import type * as Streams from 'node:stream';
-import { system, waitForEnd } from './support.js';
+import { system, waitForEnd } from './support.ts';
 
 const stream: typeof Streams = require('readable-stream/lib/stream.js');
 const { Readable, Writable, Duplex } = stream;

@@ -1,5 +1,5 @@
-import type { System } from '../system.js';
-import { invalidType } from './errors.js';
+import type { System } from '../system.ts';
+import { invalidType } from './errors.ts';
 
 declare const __system: System;
 

@@ -1,5 +1,5 @@
-import { abortError } from './errors.js';
-import { checkObject, checkOptions, checkSignal, ofType } from './validate.js';
+import { abortError } from './errors.ts';
+import { checkObject, checkOptions, checkSignal, ofType } from './validate.ts';
 
 export interface Options {
   readonly signal?: AbortSignal;

@@ -1,4 +1,4 @@
-import { checkArguments, type Options, timerPromises, wait } from './timer-waits.js';
+import { checkArguments, type Options, timerPromises, wait } from './timer-waits.ts';
 
 const { setTimeout: sleep, setImmediate: immediate } = timerPromises(globalThis);
 

@@ -1,5 +1,5 @@
-import { codedError } from './errors.js';
-import { onDemand } from './support.js';
+import { codedError } from './errors.ts';
+import { onDemand } from './support.ts';
 
 /** ES modules commonly call this with `import.meta.url` as soon as they are loaded. */
 function fileURLToPath(url: string | URL): string {

@@ -1,7 +1,7 @@
-import { isDeepEqual } from './deep-equal.js';
-import { codedError, invalidType } from './errors.js';
-import { system } from './support.js';
-import { types } from './util-types.js';
+import { isDeepEqual } from './deep-equal.ts';
+import { codedError, invalidType } from './errors.ts';
+import { system } from './support.ts';
+import { types } from './util-types.ts';
 
 type Action = (...args: unknown[]) => unknown;
 

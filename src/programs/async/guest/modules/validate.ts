@@ -1,5 +1,5 @@
 // Node's checks of arguments. A mistake that Node refuses must not work in a simulation.
-import { codedError, invalidType } from './errors.js';
+import { codedError, invalidType } from './errors.ts';
 
 /** The longest delay of a timer, in milliseconds, and the largest file descriptor. */
 export const INT32_MAX = 2 ** 31 - 1;

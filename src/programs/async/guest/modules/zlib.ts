@@ -1,8 +1,8 @@
 import { Transform, type TransformCallback, type TransformOptions } from 'node:stream';
 import type * as Pako from 'pako';
-import { codedError, invalidType } from './errors.js';
-import { bufferOf, callable, popCallback, system } from './support.js';
-import { integer, UINT32_MAX } from './validate.js';
+import { codedError, invalidType } from './errors.ts';
+import { bufferOf, callable, popCallback, system } from './support.ts';
+import { integer, UINT32_MAX } from './validate.ts';
 
 /** Loaded on first use, because most servers import `node:zlib` and never compress. */
 const pako = (): typeof Pako => require('pako');

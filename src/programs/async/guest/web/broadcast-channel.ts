@@ -1,7 +1,7 @@
-import { DOMException, Event, EventTarget } from '../events.js';
-import { current } from '../state.js';
-import { timers } from '../timers.js';
-import { structuredClone } from './clone.js';
+import { DOMException, Event, EventTarget } from '../events.ts';
+import { current } from '../state.ts';
+import { timers } from '../timers.ts';
+import { structuredClone } from './clone.ts';
 
 interface MessageEventInit {
   readonly data?: unknown;

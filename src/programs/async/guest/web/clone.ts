@@ -1,7 +1,7 @@
-import { DOMException } from '../events.js';
-import { Blob } from '../http/body.js';
-import { refuseOptions } from '../missing.js';
-import { File } from './form-data.js';
+import { DOMException } from '../events.ts';
+import { Blob } from '../http/body.ts';
+import { refuseOptions } from '../missing.ts';
+import { File } from './form-data.ts';
 
 /** The tags of the objects whose state is hidden in the engine, or that Node marks as not cloneable. */
 const UNCLONEABLE = new RegExp(

@@ -1,5 +1,5 @@
-import { Blob, BodySource } from '../http/body.js';
-import { current } from '../state.js';
+import { Blob, BodySource } from '../http/body.ts';
+import { current } from '../state.ts';
 
 export class File extends Blob {
   readonly name: string;

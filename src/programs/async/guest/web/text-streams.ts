@@ -1,5 +1,5 @@
 import { TransformStream } from 'web-streams-polyfill';
-import { TextEncoder } from '../buffer.js';
+import { TextEncoder } from '../buffer.ts';
 
 export class TextDecoderStream extends TransformStream<Uint8Array, string> {
   constructor(...settings: ConstructorParameters<typeof TextDecoder>) {

@@ -2,8 +2,8 @@
  * A bundle is stored only if its inputs were in the same state before and after it was linked, and is used only while
  * they are in that state. No time is compared with a clock, because the clock of a file system may lag.
  */
-import { readCached, writeCached } from '../../../../io/cache.js';
-import { type Inputs, stateOf } from './input-state.js';
+import { readCached, writeCached } from '../../../../io/cache.ts';
+import { type Inputs, stateOf } from './input-state.ts';
 
 /** The first link of a program shows what its inputs are. Only a second one can start from a known state. */
 const MOST_LINKS = 2;

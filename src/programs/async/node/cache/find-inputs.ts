@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Metafile } from 'esbuild';
-import { runtimeDirectory, VIRTUAL } from '../modules.js';
-import type { NodeImport } from '../node-imports.js';
-import { ImportSearch } from './import-search.js';
-import type { Inputs } from './input-state.js';
-import { VisitedPaths } from './visited-paths.js';
+import { runtimeDirectory, VIRTUAL } from '../modules.ts';
+import type { NodeImport } from '../node-imports.ts';
+import { ImportSearch } from './import-search.ts';
+import type { Inputs } from './input-state.ts';
+import { VisitedPaths } from './visited-paths.ts';
 
 interface LinkRecord {
   readonly metafile: Metafile;

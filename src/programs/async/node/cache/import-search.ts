@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { loadTsconfigReader } from '../../../../io/build-tools.js';
-import { isInstalled } from '../../../../io/files.js';
-import { ancestorsOf, remembering } from '../project.js';
-import { ANY_STEM } from './input-state.js';
-import type { VisitedPaths } from './visited-paths.js';
+import { loadTsconfigReader } from '../../../../io/build-tools.ts';
+import { isInstalled } from '../../../../io/files.ts';
+import { ancestorsOf, remembering } from '../project.ts';
+import { ANY_STEM } from './input-state.ts';
+import type { VisitedPaths } from './visited-paths.ts';
 
 const CONFIG_FILES = ['tsconfig.json', 'jsconfig.json'];
 const YARN_FILES = ['.pnp.cjs', '.pnp.js', '.pnp.data.json'];

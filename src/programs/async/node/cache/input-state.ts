@@ -1,9 +1,9 @@
 import { type Dirent, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashOf } from '../../../../io/build-identity.js';
-import { fingerprintOf, stampOf } from '../../../../io/file-stamps.js';
-import { isInstalled } from '../../../../io/files.js';
-import { type NodeImport, resolveInNode } from '../node-imports.js';
+import { hashOf } from '../../../../io/build-identity.ts';
+import { fingerprintOf, stampOf } from '../../../../io/file-stamps.ts';
+import { isInstalled } from '../../../../io/files.ts';
+import { type NodeImport, resolveInNode } from '../node-imports.ts';
 
 /** Everything on disk that can affect a bundle. */
 export interface Inputs {

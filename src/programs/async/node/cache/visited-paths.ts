@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
-import { kindOf } from '../../../../io/files.js';
-import { remembering } from '../project.js';
-import { ANY_STEM, entriesMatching, type Inputs, realPathOf, stemOf } from './input-state.js';
+import { kindOf } from '../../../../io/files.ts';
+import { remembering } from '../project.ts';
+import { ANY_STEM, entriesMatching, type Inputs, realPathOf, stemOf } from './input-state.ts';
 
 /** Collects the files that a search reads, and the names that it looks up. */
 export class VisitedPaths {

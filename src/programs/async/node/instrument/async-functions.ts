@@ -1,8 +1,8 @@
 // The compiler turns `async (a) => { await x }` into `(a) => __async(this, null, function* () { yield x })`.
 import type { AnyNode, BlockStatement, CallExpression, FunctionExpression, Pattern, YieldExpression } from 'acorn';
-import type { System } from '../../guest/system.js';
-import { ASYNC_MARKER, SHARED_GENERATOR } from '../../port.js';
-import { type Edit, insertion } from '../edits.js';
+import type { System } from '../../guest/system.ts';
+import { ASYNC_MARKER, SHARED_GENERATOR } from '../../port.ts';
+import { type Edit, insertion } from '../edits.ts';
 
 /** The compiler's helper that runs the body of an async function. */
 const ASYNC_HELPER = '__async';

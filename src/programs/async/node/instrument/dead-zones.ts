@@ -1,8 +1,8 @@
 // The bundler declares the top-level `const`, `let` and `class` of an ES module with `var`, so a read before the
 // declaration would give undefined. These edits make such a read throw, as it does in Node.
 import type { AnyNode, Identifier, Statement } from 'acorn';
-import { type Edit, insertion, replaceReference } from '../edits.js';
-import { type Layout, statementsOf } from './layout.js';
+import { type Edit, insertion, replaceReference } from '../edits.ts';
+import { type Layout, statementsOf } from './layout.ts';
 
 const LEXICAL_DECLARATION = /^(export\s+)?(default\s+)?(abstract\s+)?(const(?!\s+enum\b)|let|class)\b/;
 const LEXICAL_KEYWORD = /\b(const|let)[ \t]*$/;

@@ -2,12 +2,12 @@
 // tests for a recent member, and would then call its stub. Such a test is made to find nothing, so that the package uses
 // its fallback. The program's own tests are left alone, because its fallback is not the code that would run on Node.
 import type { AnyNode, AssignmentExpression, Identifier, MemberExpression, VariableDeclarator } from 'acorn';
-import type { Shape } from '../../guest/missing.js';
-import { packageOf } from '../../port.js';
-import { nameOf } from '../bindings.js';
-import { type Edit, insertion } from '../edits.js';
-import { globalShape, moduleShapes } from '../modules.js';
-import type { Layout } from './layout.js';
+import type { Shape } from '../../guest/missing.ts';
+import { packageOf } from '../../port.ts';
+import { nameOf } from '../bindings.ts';
+import { type Edit, insertion } from '../edits.ts';
+import { globalShape, moduleShapes } from '../modules.ts';
+import type { Layout } from './layout.ts';
 
 const HIDE = '__system.unlessRecentStub';
 

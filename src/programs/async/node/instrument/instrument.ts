@@ -1,9 +1,9 @@
 import { TraceMap } from '@jridgewell/trace-mapping';
 import type { AnyNode, AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
-import { loadWalker } from '../../../../io/build-tools.js';
-import type { ProgramInfo } from '../../port.js';
-import { Bindings, nameOf, parse } from '../bindings.js';
-import { type Edit, insertion } from '../edits.js';
+import { loadWalker } from '../../../../io/build-tools.ts';
+import type { ProgramInfo } from '../../port.ts';
+import { Bindings, nameOf, parse } from '../bindings.ts';
+import { type Edit, insertion } from '../edits.ts';
 import {
   ASYNC_HELPERS,
   isAsyncCall,
@@ -12,14 +12,14 @@ import {
   missingReceivers,
   reuseGenerator,
   withGeneratorPrototypes,
-} from './async-functions.js';
-import { DeadZones } from './dead-zones.js';
-import { FeatureTests } from './feature-tests.js';
-import { Layout } from './layout.js';
-import type { Modules } from './module-facts.js';
-import { ModuleObjects } from './module-objects.js';
-import { OwnStart } from './own-start.js';
-import { withSloppyModules } from './sloppy-mode.js';
+} from './async-functions.ts';
+import { DeadZones } from './dead-zones.ts';
+import { FeatureTests } from './feature-tests.ts';
+import { Layout } from './layout.ts';
+import type { Modules } from './module-facts.ts';
+import { ModuleObjects } from './module-objects.ts';
+import { OwnStart } from './own-start.ts';
+import { withSloppyModules } from './sloppy-mode.ts';
 
 /**
  * Turns the compiler's output into an expression of the type `ProgramCode`, in one pass over its syntax tree. Every loop

@@ -2,7 +2,7 @@
 // has the code of all modules. A module that may be loaded later than the entry point is wrapped in a function.
 import { type TraceMap, traceSegment } from '@jridgewell/trace-mapping';
 import type { AnyNode, CallExpression, FunctionExpression, Program, Statement } from 'acorn';
-import { isAsyncCall } from './async-functions.js';
+import { isAsyncCall } from './async-functions.ts';
 
 /** The bundler's function around a module, as in `var require_a = __commonJS({ "a.js"(exports) { … } })`. */
 export interface Wrapper {

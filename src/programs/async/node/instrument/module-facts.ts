@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { isFile, isInstalled } from '../../../../io/files.js';
-import { isTypeScript } from '../../../../io/imports.js';
-import { filesInCycles } from '../cyclic-enums.js';
-import { VIRTUAL } from '../modules.js';
-import { pathInProject, projectRoot } from '../project.js';
-import { startsAsEsModule } from '../skipped-main.js';
-import { declaresStrictMode } from './sloppy-mode.js';
+import { isFile, isInstalled } from '../../../../io/files.ts';
+import { isTypeScript } from '../../../../io/imports.ts';
+import { filesInCycles } from '../cyclic-enums.ts';
+import { VIRTUAL } from '../modules.ts';
+import { pathInProject, projectRoot } from '../project.ts';
+import { startsAsEsModule } from '../skipped-main.ts';
+import { declaresStrictMode } from './sloppy-mode.ts';
 
 const VITEST = `${VIRTUAL}:vitest`;
 

@@ -1,10 +1,10 @@
 // The bundler gives a CommonJS module a `module` that has only `exports`, and gives none to TypeScript with an `export`.
 // These edits take that object from the runtime.
 import type { AnyNode, CallExpression, Identifier } from 'acorn';
-import { type Bindings, nameOf } from '../bindings.js';
-import { type Edit, insertion, replaceReference } from '../edits.js';
-import type { Layout } from './layout.js';
-import type { Modules } from './module-facts.js';
+import { type Bindings, nameOf } from '../bindings.ts';
+import { type Edit, insertion, replaceReference } from '../edits.ts';
+import type { Layout } from './layout.ts';
+import type { Modules } from './module-facts.ts';
 
 export class ModuleObjects {
   readonly edits: Edit[] = [];

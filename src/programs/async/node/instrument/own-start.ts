@@ -1,9 +1,9 @@
 // An entry point may export its main function and also call it. These edits report such calls to the runtime, which
 // then does not call the function a second time.
 import type { AnyNode, AssignmentExpression, CallExpression, Identifier, VariableDeclarator } from 'acorn';
-import { nameOf } from '../bindings.js';
-import { type Edit, insertion } from '../edits.js';
-import type { Layout } from './layout.js';
+import { nameOf } from '../bindings.ts';
+import { type Edit, insertion } from '../edits.ts';
+import type { Layout } from './layout.ts';
 
 /** The functions that call their argument unless an error occurs. */
 const SCHEDULERS = ['then', 'finally', 'setTimeout', 'setImmediate', 'nextTick', 'queueMicrotask'];

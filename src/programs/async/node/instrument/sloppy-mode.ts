@@ -1,12 +1,12 @@
 // The bundle is in strict mode, as ES modules are. A CommonJS module without 'use strict' must run in sloppy mode, so
 // its code is moved out of the bundle's function. Any variables that it needs from the bundle are passed as arguments.
 import type { AnyNode, Statement } from 'acorn';
-import { loadParser } from '../../../../io/build-tools.js';
-import type { ProgramInfo } from '../../port.js';
-import { nameOf } from '../bindings.js';
-import { applyEdits, type Edit } from '../edits.js';
-import { ASYNC_HELPERS } from './async-functions.js';
-import type { Layout } from './layout.js';
+import { loadParser } from '../../../../io/build-tools.ts';
+import type { ProgramInfo } from '../../port.ts';
+import { nameOf } from '../bindings.ts';
+import { applyEdits, type Edit } from '../edits.ts';
+import { ASYNC_HELPERS } from './async-functions.ts';
+import type { Layout } from './layout.ts';
 
 /** Whether a CommonJS source opts in to strict mode. */
 export function declaresStrictMode(source: string): boolean {

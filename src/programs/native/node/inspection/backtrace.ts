@@ -1,14 +1,14 @@
 /** Walks the stack of a stopped thread. */
 
 import { basename } from 'node:path';
-import type { NativeFrame } from '../../tracer.js';
-import { type Region, regionsOf } from '../tracing/address-space.js';
-import { get64 } from '../tracing/linux.js';
-import type { Ptrace } from '../tracing/ptrace.js';
-import { SHARED, SHARED_BYTES } from '../tracing/shared-pages.js';
-import type { FrameRules } from './call-frames.js';
-import { ElfFile } from './elf-file.js';
-import { readableName } from './symbol-names.js';
+import type { NativeFrame } from '../../tracer.ts';
+import { type Region, regionsOf } from '../tracing/address-space.ts';
+import { get64 } from '../tracing/linux.ts';
+import type { Ptrace } from '../tracing/ptrace.ts';
+import { SHARED, SHARED_BYTES } from '../tracing/shared-pages.ts';
+import type { FrameRules } from './call-frames.ts';
+import { ElfFile } from './elf-file.ts';
+import { readableName } from './symbol-names.ts';
 
 const MOST_FRAMES = 64;
 /** DWARF's numbers for the frame pointer, the stack pointer and the return address. */

@@ -1,9 +1,9 @@
 /** Writes the state of a stopped process in the format of Linux's core dumps; see core(5) and elf(5). */
 import { readFileSync, readlinkSync } from 'node:fs';
-import type { CoreDump, SparseFile } from '../../../../core/sim/process/programs.js';
-import { PAGE, type Region, regionsOf, touchedRanges } from '../tracing/address-space.js';
-import type { Ptrace } from '../tracing/ptrace.js';
-import { isInMemory } from './backtrace.js';
+import type { CoreDump, SparseFile } from '../../../../core/sim/process/programs.ts';
+import { PAGE, type Region, regionsOf, touchedRanges } from '../tracing/address-space.ts';
+import type { Ptrace } from '../tracing/ptrace.ts';
+import { isInMemory } from './backtrace.ts';
 
 const [HEADER_BYTES, SEGMENT_BYTES, CHUNK_BYTES] = [64, 56, 2 ** 20];
 const SEGMENT = { load: 1, note: 4 };

@@ -1,6 +1,6 @@
 /** Reads the function names and the unwinding tables of an x86-64 ELF file (System V ABI, chapter 4). */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { CallFrames } from './call-frames.js';
+import { CallFrames } from './call-frames.ts';
 
 const [LOAD, FUNCTION, NO_BITS] = [1, 2, 8];
 const SYMBOL_TABLES = [2, 11];

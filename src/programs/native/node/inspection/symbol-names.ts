@@ -1,4 +1,4 @@
-import { rustNameOf } from './rust-symbols.js';
+import { rustNameOf } from './rust-symbols.ts';
 
 /** Rust's legacy mangling appends a hash of the function's type to each name. */
 const RUST_HASH = /^h[0-9a-f]{16}$/;

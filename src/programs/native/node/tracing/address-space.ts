@@ -1,6 +1,6 @@
 /** What /proc says about the memory of a traced process. */
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
-import * as C from '../../abi/constants.js';
+import * as C from '../../abi/constants.ts';
 
 export const PAGE = 4096;
 const PAGES_PER_READ = 2 ** 17;

@@ -1,5 +1,5 @@
-import { BATCH } from '../guest/images.js';
-import { type Linux, set64 } from './linux.js';
+import { BATCH } from '../guest/images.ts';
+import { type Linux, set64 } from './linux.ts';
 
 /** The number of a call and its six arguments. A batch is a count, followed by the calls. */
 const LONGS_PER_CALL = 7;

@@ -6,9 +6,9 @@
  * instruction of that loop. The number of iterations before the interruption then makes no difference.
  */
 import { createHash } from 'node:crypto';
-import { regionsOf, touchedRanges } from './address-space.js';
-import { get64 } from './linux.js';
-import { type Ptrace, R, REGISTER_WORDS } from './ptrace.js';
+import { regionsOf, touchedRanges } from './address-space.ts';
+import { get64 } from './linux.ts';
+import { type Ptrace, R, REGISTER_WORDS } from './ptrace.ts';
 
 export const [SIGTRAP, TICK] = [5, 26];
 const CHUNK = 2 ** 18;

@@ -5,13 +5,13 @@
  * loaded can still be moved. Later mappings get their addresses from placement.ts.
  */
 
-import * as C from '../../abi/constants.js';
-import { ElfHeader, ElfSegment, PrctlMmMap } from '../../abi/structs.js';
-import { PAGE, type Region, regionsOf } from './address-space.js';
-import { SYS } from './linux.js';
-import { type Inject, MAPPINGS_END, roundedDown } from './placement.js';
-import type { Ptrace } from './ptrace.js';
-import { SHARED, SHARED_BYTES } from './shared-pages.js';
+import * as C from '../../abi/constants.ts';
+import { ElfHeader, ElfSegment, PrctlMmMap } from '../../abi/structs.ts';
+import { PAGE, type Region, regionsOf } from './address-space.ts';
+import { SYS } from './linux.ts';
+import { type Inject, MAPPINGS_END, roundedDown } from './placement.ts';
+import type { Ptrace } from './ptrace.ts';
+import { SHARED, SHARED_BYTES } from './shared-pages.ts';
 
 /** Where Linux puts the stack and a position-independent program if it does not randomise. */
 const STACK_END = 0x7ffffffff000;

@@ -1,7 +1,7 @@
 /** The supervisor's own system calls, which it makes through the FFI package koffi. */
 import { join } from 'node:path';
-import { packageRoot } from '../../../../io/package-root.js';
-import * as C from '../../abi/constants.js';
+import { packageRoot } from '../../../../io/package-root.ts';
+import * as C from '../../abi/constants.ts';
 
 export const SYS = {
   open: 2,

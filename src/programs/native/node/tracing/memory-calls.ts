@@ -3,13 +3,13 @@
  * supervisor watches them to follow shared mappings, to choose addresses, and to notice that the real machine is full.
  */
 
-import { LimitExceeded } from '../../../os/errno.js';
-import * as C from '../../abi/constants.js';
-import { E } from '../../errno.js';
-import { type SharedRanges, wholePages } from '../../files/shared-ranges.js';
-import { PAGE, regionsOf } from './address-space.js';
-import { SYS } from './linux.js';
-import { type Inject, injectMap, MAPPINGS_END, type MapRequest, placed } from './placement.js';
+import { LimitExceeded } from '../../../os/errno.ts';
+import * as C from '../../abi/constants.ts';
+import { E } from '../../errno.ts';
+import { type SharedRanges, wholePages } from '../../files/shared-ranges.ts';
+import { PAGE, regionsOf } from './address-space.ts';
+import { SYS } from './linux.ts';
+import { type Inject, injectMap, MAPPINGS_END, type MapRequest, placed } from './placement.ts';
 
 const PRIVATE_MEMORY = C.MAP_PRIVATE | C.MAP_ANONYMOUS;
 /** The simulated kernel handles huge and locked pages, because their availability depends on the machine. */

@@ -1,7 +1,7 @@
 import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
-import { LimitExceeded } from '../../../os/errno.js';
-import type { MemoryFiles } from '../../tracer.js';
-import { type Linux, SYS } from './linux.js';
+import { LimitExceeded } from '../../../os/errno.ts';
+import type { MemoryFiles } from '../../tracer.ts';
+import { type Linux, SYS } from './linux.ts';
 
 const [SEEK_DATA, SEEK_HOLE] = [3, 4];
 /** A larger file is often sparse, so reading all of it would cost more than looking for its stores. */

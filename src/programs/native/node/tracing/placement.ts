@@ -1,9 +1,9 @@
 /** Chooses the addresses that Linux would give to mappings if it did not randomise them. */
 
-import * as C from '../../abi/constants.js';
-import { wholePages } from '../../files/shared-ranges.js';
-import { PAGE, regionsOf } from './address-space.js';
-import { SYS } from './linux.js';
+import * as C from '../../abi/constants.ts';
+import { wholePages } from '../../files/shared-ranges.ts';
+import { PAGE, regionsOf } from './address-space.ts';
+import { SYS } from './linux.ts';
 
 /** Makes a traced thread execute a real system call, and returns its result. */
 export type Inject = (number: number, args: readonly number[]) => number;

@@ -1,4 +1,4 @@
-import { AT, type Linux, SYS } from './linux.js';
+import { AT, type Linux, SYS } from './linux.ts';
 
 /** push rbx; mov r8, rdx; mov eax, edi; mov ecx, esi; cpuid; store eax, ebx, ecx and edx at r8; pop rbx; ret */
 const CPUID = Buffer.from('534989d089f889f10fa241890041895804418948084189500c5bc3', 'hex');

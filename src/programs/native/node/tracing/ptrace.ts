@@ -1,6 +1,6 @@
-import * as C from '../../abi/constants.js';
-import { Batch } from './batch.js';
-import { AT, DATA_BYTES, get64, type Linux, SYS, set64 } from './linux.js';
+import * as C from '../../abi/constants.ts';
+import { Batch } from './batch.ts';
+import { AT, DATA_BYTES, get64, type Linux, SYS, set64 } from './linux.ts';
 
 /** Indexes into `user_regs_struct`. */
 export const R = {

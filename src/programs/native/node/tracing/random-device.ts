@@ -2,8 +2,8 @@
  * Makes `std::random_device` call getrandom. libstdc++ prefers RDSEED and RDRAND, which cannot be intercepted. Hiding
  * them from CPUID is not enough, because it probes for them whenever a program constructs a device.
  */
-import { ElfFile } from '../inspection/elf-file.js';
-import type { Ptrace } from './ptrace.js';
+import { ElfFile } from '../inspection/elf-file.ts';
+import type { Ptrace } from './ptrace.ts';
 
 const LIBRARY = /\/libstdc\+\+\.so[.\d]*$/;
 /** `std::random_device::_M_getval()`, which produces every number. */

@@ -1,7 +1,7 @@
 import { ftruncateSync } from 'node:fs';
-import type { SharedClock } from '../../tracer.js';
-import { VDSO } from '../guest/images.js';
-import { get64, type Linux, set64 } from './linux.js';
+import type { SharedClock } from '../../tracer.ts';
+import { VDSO } from '../guest/images.ts';
+import { get64, type Linux, set64 } from './linux.ts';
 
 /** The address of the pages in every traced process. The C files in `guest/` have the same number. */
 export const SHARED = 0x6fff00000000;

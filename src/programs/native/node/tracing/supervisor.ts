@@ -1,15 +1,15 @@
 import { writeSync } from 'node:fs';
-import type { CoreDump } from '../../../../core/sim/process/programs.js';
-import { LimitExceeded } from '../../../os/errno.js';
-import type { Backing, Launch, MemoryFiles, ProcessIdentity, TracedThread, Tracer } from '../../tracer.js';
-import { LAUNCHER } from '../guest/images.js';
-import { coreDumpOf } from '../inspection/core-file.js';
-import { AT, Linux, SYS } from './linux.js';
-import { memoryFilesOf } from './memory-files.js';
-import { Processor } from './processor.js';
-import { EVENT, FrequentRequests, Ptrace } from './ptrace.js';
-import { SharedPages } from './shared-pages.js';
-import { Tracee } from './tracee.js';
+import type { CoreDump } from '../../../../core/sim/process/programs.ts';
+import { LimitExceeded } from '../../../os/errno.ts';
+import type { Backing, Launch, MemoryFiles, ProcessIdentity, TracedThread, Tracer } from '../../tracer.ts';
+import { LAUNCHER } from '../guest/images.ts';
+import { coreDumpOf } from '../inspection/core-file.ts';
+import { AT, Linux, SYS } from './linux.ts';
+import { memoryFilesOf } from './memory-files.ts';
+import { Processor } from './processor.ts';
+import { EVENT, FrequentRequests, Ptrace } from './ptrace.ts';
+import { SharedPages } from './shared-pages.ts';
+import { Tracee } from './tracee.ts';
 
 const SIGCHLD = 17;
 /** A start is repeated if its random addresses overlap the fixed ones, which is likely only for a huge executable. */

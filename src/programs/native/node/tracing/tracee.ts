@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { userCode } from '../../../../io/load-settings.js';
-import { LimitExceeded } from '../../../os/errno.js';
-import * as C from '../../abi/constants.js';
-import { SharedRanges } from '../../files/shared-ranges.js';
-import { bitOf } from '../../kernel/signals.js';
-import { LIMITS, USER_ID } from '../../limits.js';
-import { placeInWords } from '../../stacks.js';
+import { userCode } from '../../../../io/load-settings.ts';
+import { LimitExceeded } from '../../../os/errno.ts';
+import * as C from '../../abi/constants.ts';
+import { SharedRanges } from '../../files/shared-ranges.ts';
+import { bitOf } from '../../kernel/signals.ts';
+import { LIMITS, USER_ID } from '../../limits.ts';
+import { placeInWords } from '../../stacks.ts';
 import {
   type Delivery,
   type Mapping,
@@ -13,18 +13,18 @@ import {
   type SharedClock,
   STOP,
   type TracedThread,
-} from '../../tracer.js';
-import { backtrace, LoadedCode } from '../inspection/backtrace.js';
-import type { DumpedThread } from '../inspection/core-file.js';
-import { hasRandomAddresses, peakResidentBytes } from './address-space.js';
-import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.js';
-import { Layout } from './layout.js';
-import { get64, SYS, set64 } from './linux.js';
-import { MemoryCalls } from './memory-calls.js';
-import { EVENT, Ptrace, R, REGISTER_WORDS } from './ptrace.js';
-import { replaceRandomDevice } from './random-device.js';
-import { GADGET, GADGET_ADDRESS, POLLS, RETURN, SHARED, SHARED_BYTES } from './shared-pages.js';
-import type { Supervisor } from './supervisor.js';
+} from '../../tracer.ts';
+import { backtrace, LoadedCode } from '../inspection/backtrace.ts';
+import type { DumpedThread } from '../inspection/core-file.ts';
+import { hasRandomAddresses, peakResidentBytes } from './address-space.ts';
+import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.ts';
+import { Layout } from './layout.ts';
+import { get64, SYS, set64 } from './linux.ts';
+import { MemoryCalls } from './memory-calls.ts';
+import { EVENT, Ptrace, R, REGISTER_WORDS } from './ptrace.ts';
+import { replaceRandomDevice } from './random-device.ts';
+import { GADGET, GADGET_ADDRESS, POLLS, RETURN, SHARED, SHARED_BYTES } from './shared-pages.ts';
+import type { Supervisor } from './supervisor.ts';
 
 const ARGUMENTS = [R.di, R.si, R.dx, R.r10, R.r8, R.r9];
 /** A timer interrupts each process after this much real computation. The program never sees the timer's signal. */

@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { digestOf, quorumOf } from '../certificates.js';
-import type { Certificate, Order } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { digestOf, quorumOf } from '../certificates.ts';
+import type { Certificate, Order } from '../messages.ts';
 
 class CommittedIsPrepared implements Listener {
   private readonly context: PropertyContext;

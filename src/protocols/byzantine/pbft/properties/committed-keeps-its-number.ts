@@ -1,10 +1,10 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { digestOf } from '../certificates.js';
-import type { Certificate, Digest, Order } from '../messages.js';
-import type { ViewHeld } from '../replica.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { digestOf } from '../certificates.ts';
+import type { Certificate, Digest, Order } from '../messages.ts';
+import type { ViewHeld } from '../replica.ts';
 
 /** The first commit of a sequence number. */
 interface First {

@@ -1,7 +1,7 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { Certificate, Digest } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { Certificate, Digest } from '../messages.ts';
 
 interface First {
   readonly node: NodeId;

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
 
 /** The first execution of a sequence number. */
 interface First {

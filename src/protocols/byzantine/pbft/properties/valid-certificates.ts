@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { hashOf } from '../../../../core/sim/hash.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Signed } from '../../../../core/sim/signatures.js';
-import { digestOf } from '../certificates.js';
-import type { Certificate, Opening, PrePrepare, StableCheckpoint } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { hashOf } from '../../../../core/sim/hash.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Signed } from '../../../../core/sim/signatures.ts';
+import { digestOf } from '../certificates.ts';
+import type { Certificate, Opening, PrePrepare, StableCheckpoint } from '../messages.ts';
 
 /**
  * Validates the certificates that replicas store. This checker computes quorums independently, so that a counting bug

@@ -1,10 +1,10 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import type { Begun, Decided, TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { reportViolation } from '../../../../core/checkers/property.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { DECIDED, Ledger } from './ledger.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import type { Begun, Decided, TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { reportViolation } from '../../../../core/checkers/property.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { DECIDED, Ledger } from './ledger.ts';
 
 /** @internal Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */
 export class AbortValidity

@@ -1,8 +1,8 @@
-import { instant } from '../../../../core/base/text/quantities.js';
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { DecisionChecker } from './decision-checker.js';
-import { DECIDED, type FirmDecision } from './ledger.js';
+import { instant } from '../../../../core/base/text/quantities.ts';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { DecisionChecker } from './decision-checker.ts';
+import { DECIDED, type FirmDecision } from './ledger.ts';
 
 /** Checks that all nodes that reach a decision, including the coordinator, reach the same one. */
 class AtomicAgreement extends DecisionChecker {

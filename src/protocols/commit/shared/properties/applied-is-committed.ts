@@ -1,10 +1,10 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Log } from '../../../../core/sim/disk/disk-types.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { CoordinatorRecord, ParticipantRecord } from '../records.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Log } from '../../../../core/sim/disk/disk-types.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { CoordinatorRecord, ParticipantRecord } from '../records.ts';
 
 /**
  * Checks each applied transaction against the node's log. The check also covers recovery, which replays the log from

@@ -1,7 +1,7 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { DecisionChecker } from './decision-checker.js';
-import { DECIDED, type FirmDecision } from './ledger.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { DecisionChecker } from './decision-checker.ts';
+import { DECIDED, type FirmDecision } from './ledger.ts';
 
 class CommitValidity extends DecisionChecker {
   protected override check(decision: FirmDecision): void {

@@ -1,7 +1,7 @@
-import type { Decided } from '../../../../core/checkers/atomic-commit.js';
-import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import { type FirmDecision, Ledger } from './ledger.js';
+import type { Decided } from '../../../../core/checkers/atomic-commit.ts';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import { type FirmDecision, Ledger } from './ledger.ts';
 
 /** Base class for properties that check each decision in order, as soon as it is firm (see `Ledger`). */
 export abstract class DecisionChecker implements Hears<'transaction:decided', Decided> {

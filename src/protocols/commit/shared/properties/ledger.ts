@@ -1,12 +1,12 @@
-import type { Decided, Outcome, TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import type { Subject } from '../../../../core/checkers/property.js';
-import type { Log } from '../../../../core/sim/disk/disk-types.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { CommitMessage, Decision, Vote } from '../messages.js';
-import type { OfTransaction } from '../observations.js';
+import type { Decided, Outcome, TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import type { Subject } from '../../../../core/checkers/property.ts';
+import type { Log } from '../../../../core/sim/disk/disk-types.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { CommitMessage, Decision, Vote } from '../messages.ts';
+import type { OfTransaction } from '../observations.ts';
 
 /**
  * A node's decision on a transaction, once the decision is durable or the node has acted on it. Other nodes can rely on

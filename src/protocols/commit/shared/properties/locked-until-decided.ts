@@ -1,13 +1,13 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import type { Decided, TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { Accessed } from '../observations.js';
-import type { AfterImages, ParticipantRecord } from '../records.js';
-import { takeOut } from '../short-lists.js';
-import { Redos } from './redos.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import type { Decided, TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { Accessed } from '../observations.ts';
+import type { AfterImages, ParticipantRecord } from '../records.ts';
+import { takeOut } from '../short-lists.ts';
+import { Redos } from './redos.ts';
 
 /** A transaction that a participant has prepared but whose outcome it does not know. */
 interface Undecided {

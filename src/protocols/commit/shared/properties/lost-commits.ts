@@ -1,9 +1,9 @@
-import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import type { Losses } from '../../../../core/metrics/measured-protocol.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { CommitMessage } from '../messages.js';
-import type { ParticipantRecord } from '../records.js';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import type { Losses } from '../../../../core/metrics/measured-protocol.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { CommitMessage } from '../messages.ts';
+import type { ParticipantRecord } from '../records.ts';
 
 /**
  * Counts the acknowledged transactions whose writes a participant lacks. Each participant has the only copy of its data,

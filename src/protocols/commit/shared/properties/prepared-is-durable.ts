@@ -1,11 +1,11 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Vote } from '../messages.js';
-import type { Accessed } from '../observations.js';
-import type { ParticipantRecord } from '../records.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Vote } from '../messages.ts';
+import type { Accessed } from '../observations.ts';
+import type { ParticipantRecord } from '../records.ts';
 
 /** Checks a participant's log when it sends a yes vote. A read-only vote or a no vote does not need a log record. */
 class PreparedIsDurable implements Listener, Hears<'transaction:accessed', Accessed> {

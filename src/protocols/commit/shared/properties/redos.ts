@@ -1,9 +1,9 @@
-import type { TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Accessed } from '../observations.js';
+import type { TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Accessed } from '../observations.ts';
 
 /** The writes to one account on one node. */
 interface Writes {

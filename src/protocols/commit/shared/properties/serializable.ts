@@ -1,12 +1,12 @@
-import { transactionName } from '../../../../core/base/text/transaction-name.js';
-import type { Decided, TransactionId } from '../../../../core/checkers/atomic-commit.js';
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Accessed } from '../observations.js';
-import { DECIDED, Ledger } from './ledger.js';
-import { Redos } from './redos.js';
+import { transactionName } from '../../../../core/base/text/transaction-name.ts';
+import type { Decided, TransactionId } from '../../../../core/checkers/atomic-commit.ts';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Accessed } from '../observations.ts';
+import { DECIDED, Ledger } from './ledger.ts';
+import { Redos } from './redos.ts';
 
 /** A read of an account by a transaction. */
 interface Read {

@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { type Ballot, isSameBallot } from '../../shared/ballot.js';
-import { VotesCast } from '../../shared/properties/votes-cast.js';
-import type { Accept } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { type Ballot, isSameBallot } from '../../shared/ballot.ts';
+import { VotesCast } from '../../shared/properties/votes-cast.ts';
+import type { Accept } from '../messages.ts';
 
 /** Tracks which slots a leader has proposed in its ballot. */
 interface Asked {

@@ -3,12 +3,12 @@ import {
   type PropertyContext,
   type PropertyDefinition,
   reportViolation,
-} from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
+} from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
 
 interface Application extends Moment {
   readonly session: number;

@@ -1,7 +1,7 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Command, SnapshotOfState } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Command, SnapshotOfState } from '../messages.ts';
 
 /**
  * Checks each vote that a replica deletes. Deletion is safe once the chosen value is in the replica's log or snapshot,

@@ -1,6 +1,6 @@
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Raft } from '../raft.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Raft } from '../raft.ts';
 
 /** Counts replies instead of voters, so a duplicated reply counts as two votes. */
 class VotesNotASet extends Raft {

@@ -1,10 +1,10 @@
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import { electionBugs } from './elections.js';
-import { membershipBugs } from './membership.js';
-import { persistenceBugs } from './persistence.js';
-import { readBugs } from './reads.js';
-import { replicationBugs } from './replication.js';
-import { snapshotBugs } from './snapshots.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import { electionBugs } from './elections.ts';
+import { membershipBugs } from './membership.ts';
+import { persistenceBugs } from './persistence.ts';
+import { readBugs } from './reads.ts';
+import { replicationBugs } from './replication.ts';
+import { snapshotBugs } from './snapshots.ts';
 
 /**
  * Planted bugs that reproduce common errors in Raft implementations. Each bug overrides a single small step of the

@@ -1,6 +1,6 @@
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import { type Change, type Configuration, MembershipChanges } from '../membership.js';
-import { Raft } from '../raft.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import { type Change, type Configuration, MembershipChanges } from '../membership.ts';
+import { Raft } from '../raft.ts';
 
 /** Applies a configuration only when it commits, like an ordinary command. */
 class ConfigurationAtCommit extends Raft {

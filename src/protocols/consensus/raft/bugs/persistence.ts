@@ -1,9 +1,9 @@
-import type { Reply, Request, Result } from '../../../../core/models/client.js';
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import { ForgetfulCell } from '../../../../core/protocol/forgetful-cell.js';
-import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Raft } from '../raft.js';
+import type { Reply, Request, Result } from '../../../../core/models/client.ts';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import { ForgetfulCell } from '../../../../core/protocol/forgetful-cell.ts';
+import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Raft } from '../raft.ts';
 
 /** Keeps votedFor in memory, so a restart loses it. */
 class VoteNotPersisted extends Raft {

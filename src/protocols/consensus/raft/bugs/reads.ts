@@ -1,7 +1,7 @@
-import type { Request } from '../../../../core/models/client.js';
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import { Raft } from '../raft.js';
-import { Reads } from '../reads.js';
+import type { Request } from '../../../../core/models/client.ts';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import { Raft } from '../raft.ts';
+import { Reads } from '../reads.ts';
 
 /** Serves reads from its own state for as long as it considers itself the leader. */
 class LocalReads extends Raft {

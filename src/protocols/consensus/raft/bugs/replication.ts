@@ -1,7 +1,7 @@
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.js';
-import type { Entry } from '../messages.js';
-import { Raft } from '../raft.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import { ReplicatedMachine } from '../../../../core/protocol/replicated-machine.ts';
+import type { Entry } from '../messages.ts';
+import { Raft } from '../raft.ts';
 
 /** Commits any entry that is stored on a majority, regardless of its term. */
 class CommitsEarlierTerms extends Raft {

@@ -1,7 +1,7 @@
-import type { BugDefinition } from '../../../../core/protocol/definition.js';
-import type { Snapshot } from '../messages.js';
-import { Raft } from '../raft.js';
-import { Snapshots } from '../snapshots.js';
+import type { BugDefinition } from '../../../../core/protocol/definition.ts';
+import type { Snapshot } from '../messages.ts';
+import { Raft } from '../raft.ts';
+import { Snapshots } from '../snapshots.ts';
 
 /** Overwrites currentTerm with the term of the snapshot's last entry. */
 class SnapshotOverwritesTerm extends Raft {

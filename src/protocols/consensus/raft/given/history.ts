@@ -2,7 +2,7 @@
 // order, so every history can be reordered term by term. The search goes backwards from the last term, and each
 // follower receives its entries as late as possible, because a shorter log can vote for more candidates. The search is
 // not exhaustive, so a failure proves nothing.
-import { majorityOf } from '../../../../core/protocol/quorum.js';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
 import {
   before,
   type GivenServer,
@@ -12,7 +12,7 @@ import {
   lastTermOf,
   logInWords,
   type Terms,
-} from './logs.js';
+} from './logs.ts';
 
 /** The number of terms after an entry's own in which a leader without surviving entries may spread it. */
 export const SPARE_TERMS = 3;

@@ -1,8 +1,8 @@
-import type { GivenDefinition, UnstartedServer } from '../../../../core/protocol/examples.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Entry } from '../messages.js';
-import { findHistory, SPARE_TERMS } from './history.js';
+import type { GivenDefinition, UnstartedServer } from '../../../../core/protocol/examples.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Entry } from '../messages.ts';
+import { findHistory, SPARE_TERMS } from './history.ts';
 import {
   before,
   isCandidate,
@@ -12,7 +12,7 @@ import {
   logInWords,
   type GivenServer as Server,
   type Terms,
-} from './logs.js';
+} from './logs.ts';
 
 /** The persistent state of Figure 2. */
 export const raftGiven: GivenDefinition = {

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../core/sim/message.js';
+import type { NodeId } from '../../../../core/sim/message.ts';
 
 /** A log, as the terms of its entries. */
 export type Terms = readonly number[];

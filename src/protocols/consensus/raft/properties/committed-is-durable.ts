@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { CommittedPrefix } from './committed-prefix.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { CommittedPrefix } from './committed-prefix.ts';
 
 /**
  * Checks that entries are durable on a quorum when a server commits them. Checking commits is enough, because entries

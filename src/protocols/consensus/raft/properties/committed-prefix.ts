@@ -1,13 +1,13 @@
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Configuration } from '../membership.js';
-import type { Entry } from '../messages.js';
-import { ServerDisks } from './server-disks.js';
-import { TermConfigurations } from './term-configurations.js';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Configuration } from '../membership.ts';
+import type { Entry } from '../messages.ts';
+import { ServerDisks } from './server-disks.ts';
+import { TermConfigurations } from './term-configurations.ts';
 
 /** A range of consecutive log entries that were created in one term and were all committed in one term. */
 export interface CommittedStretch {

@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { CommittedPrefix } from './committed-prefix.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { CommittedPrefix } from './committed-prefix.ts';
 
 class ElectedByMajority implements Listener {
   private readonly context: PropertyContext;

@@ -1,10 +1,10 @@
-import { instant } from '../../../../core/base/text/quantities.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Entry } from '../messages.js';
-import { CommittedPrefix } from './committed-prefix.js';
+import { instant } from '../../../../core/base/text/quantities.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Entry } from '../messages.ts';
+import { CommittedPrefix } from './committed-prefix.ts';
 
 class LeaderCompleteness implements Listener {
   private readonly context: PropertyContext;

@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { isEqual } from '../../../../core/sim/plain-data.js';
-import type { Entry, Snapshot } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { isEqual } from '../../../../core/sim/plain-data.ts';
+import type { Entry, Snapshot } from '../messages.ts';
 
 /**
  * A sequence of consecutive entries seen in some server's log. The logs of all servers form a tree: they start on the

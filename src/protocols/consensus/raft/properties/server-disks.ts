@@ -1,7 +1,7 @@
-import type { Cell, Log } from '../../../../core/sim/disk/disk-types.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Entry } from '../messages.js';
+import type { Cell, Log } from '../../../../core/sim/disk/disk-types.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Entry } from '../messages.ts';
 
 /** The persistent state of a server. */
 export interface ServerDisk {

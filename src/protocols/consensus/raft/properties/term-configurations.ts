@@ -1,9 +1,9 @@
-import type { Disk } from '../../../../core/sim/disk/disk-types.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import { type Configuration, withLearners } from '../membership.js';
-import type { Entry, Snapshot } from '../messages.js';
+import type { Disk } from '../../../../core/sim/disk/disk-types.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { type Configuration, withLearners } from '../membership.ts';
+import type { Entry, Snapshot } from '../messages.ts';
 
 /**
  * Returns the configurations on a server's disk in order: the snapshot's configuration (or `first` if there is no

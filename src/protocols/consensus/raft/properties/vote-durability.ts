@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { RaftMessage, RequestVoteReply } from '../messages.js';
-import { ServerDisks } from './server-disks.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { RaftMessage, RequestVoteReply } from '../messages.ts';
+import { ServerDisks } from './server-disks.ts';
 
 class VoteDurability implements Listener {
   private readonly context: PropertyContext;

@@ -1,6 +1,6 @@
-import { type Handler, labelOf, type Reason, routine } from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import type { RaftMessage, RequestVoteReply } from '../messages.js';
+import { type Handler, labelOf, type Reason, routine } from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import type { RaftMessage, RequestVoteReply } from '../messages.ts';
 
 /** Explains why one server gives up its candidacy, or does not count a vote. */
 export class CandidateReasons {

@@ -8,10 +8,10 @@ import {
   routine,
   type TracedDisk,
   wait,
-} from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import type { AppendEntries, AppendEntriesReply } from '../messages.js';
-import { termAt, termsOf } from './stored-terms.js';
+} from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
+import { termAt, termsOf } from './stored-terms.ts';
 
 /** Explains why a server accepts or rejects a leader's entries, or deletes its own. */
 export const explainFollower: Explainer = (event, handler) => {

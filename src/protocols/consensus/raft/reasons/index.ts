@@ -1,8 +1,8 @@
-import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.js';
-import { CandidateReasons } from './candidate.js';
-import { explainFollower } from './follower.js';
-import { LeaderReasons } from './leader.js';
-import { VoterReasons } from './voter.js';
+import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.ts';
+import { CandidateReasons } from './candidate.ts';
+import { explainFollower } from './follower.ts';
+import { LeaderReasons } from './leader.ts';
+import { VoterReasons } from './voter.ts';
 
 export function raftExplainers(context: ExplainerContext): readonly Explainer[] {
   return [

@@ -8,13 +8,13 @@ import {
   type Reason,
   routine,
   wait,
-} from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import { isReflectedIn, type Reconfigure } from '../../../../core/sim/membership.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { AppendEntries, AppendEntriesReply, Entry, InstallSnapshotReply, RaftMessage } from '../messages.js';
-import { snapshotOf, termAt } from './stored-terms.js';
+} from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import { isReflectedIn, type Reconfigure } from '../../../../core/sim/membership.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { AppendEntries, AppendEntriesReply, Entry, InstallSnapshotReply, RaftMessage } from '../messages.ts';
+import { snapshotOf, termAt } from './stored-terms.ts';
 
 /** Explains why one server, as the leader, retries, commits an entry, does not commit it, or steps down. */
 export class LeaderReasons {

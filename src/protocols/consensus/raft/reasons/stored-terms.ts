@@ -1,5 +1,5 @@
-import type { TracedDisk } from '../../../../core/protocol/narration/reasons.js';
-import type { Entry, Snapshot } from '../messages.js';
+import type { TracedDisk } from '../../../../core/protocol/narration/reasons.ts';
+import type { Entry, Snapshot } from '../messages.ts';
 
 export const snapshotOf = (disk: TracedDisk) => disk.cells.get('snapshot') as Snapshot | null | undefined;
 

@@ -7,10 +7,10 @@ import {
   type Reason,
   step,
   type TracedDisk,
-} from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import type { AppendEntries, PreVote, PreVoteReply, RequestVote, RequestVoteReply } from '../messages.js';
-import { termAt, termsOf } from './stored-terms.js';
+} from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import type { AppendEntries, PreVote, PreVoteReply, RequestVote, RequestVoteReply } from '../messages.ts';
+import { termAt, termsOf } from './stored-terms.ts';
 
 /** What a voter knew when a request arrived. Its response may leave later, after a sync. */
 interface Request {

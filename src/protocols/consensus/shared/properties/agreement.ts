@@ -3,15 +3,15 @@ import {
   type PropertyContext,
   type PropertyDefinition,
   reportViolation,
-} from '../../../../core/checkers/property.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { compareBallots, isSameBallot } from '../ballot.js';
-import type { Learns } from '../observations.js';
-import { isSameValue, nameOfValue, type Value } from '../vote.js';
-import { CHOSEN } from './subjects.js';
-import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
-import { ballotName, momentOf } from './wording.js';
+} from '../../../../core/checkers/property.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { compareBallots, isSameBallot } from '../ballot.ts';
+import type { Learns } from '../observations.ts';
+import { isSameValue, nameOfValue, type Value } from '../vote.ts';
+import { CHOSEN } from './subjects.ts';
+import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.ts';
+import { ballotName, momentOf } from './wording.ts';
 
 class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   private readonly context: PropertyContext;

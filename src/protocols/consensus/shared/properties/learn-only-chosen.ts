@@ -1,10 +1,10 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Learns } from '../observations.js';
-import { isSameValue, nameOfValue, type Value } from '../vote.js';
-import { VotesCast } from './votes-cast.js';
-import { momentOf } from './wording.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Learns } from '../observations.ts';
+import { isSameValue, nameOfValue, type Value } from '../vote.ts';
+import { VotesCast } from './votes-cast.ts';
+import { momentOf } from './wording.ts';
 
 class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
   private readonly context: PropertyContext;

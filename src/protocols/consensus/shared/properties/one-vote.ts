@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { isSameValue, nameOfValue } from '../vote.js';
-import { VOTED } from './subjects.js';
-import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
-import { ballotName, momentOf } from './wording.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { isSameValue, nameOfValue } from '../vote.ts';
+import { VOTED } from './subjects.ts';
+import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.ts';
+import { ballotName, momentOf } from './wording.ts';
 
 class OneVote implements VoteWatcher {
   private readonly context: PropertyContext;

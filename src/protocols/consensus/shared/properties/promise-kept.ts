@@ -1,12 +1,12 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { type Ballot, compareBallots, NO_BALLOT } from '../ballot.js';
-import type { Given } from '../observations.js';
-import { VOTED } from './subjects.js';
-import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
-import { ballotName, describeVote, momentOf } from './wording.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { type Ballot, compareBallots, NO_BALLOT } from '../ballot.ts';
+import type { Given } from '../observations.ts';
+import { VOTED } from './subjects.ts';
+import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.ts';
+import { ballotName, describeVote, momentOf } from './wording.ts';
 
 /** A message that carries a ballot. */
 type OfBallot = Message & { readonly ballot: Ballot };

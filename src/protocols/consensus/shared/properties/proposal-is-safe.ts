@@ -1,15 +1,15 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { type Ballot, compareBallots, epochOf } from '../ballot.js';
-import type { Given } from '../observations.js';
-import { quorumOf } from '../quorums.js';
-import { isSameValue } from '../vote.js';
-import { VOTED } from './subjects.js';
-import { acceptorsOf, type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
-import { describeVote, momentOf } from './wording.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { type Ballot, compareBallots, epochOf } from '../ballot.ts';
+import type { Given } from '../observations.ts';
+import { quorumOf } from '../quorums.ts';
+import { isSameValue } from '../vote.ts';
+import { VOTED } from './subjects.ts';
+import { acceptorsOf, type CastVote, VotesCast, type VoteWatcher } from './votes-cast.ts';
+import { describeVote, momentOf } from './wording.ts';
 
 /**
  * Checks the first vote in each ballot against the earlier votes of the acceptors that promised the ballot. Those

@@ -1,6 +1,6 @@
-import type { Subject } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import { VotesCast } from './votes-cast.js';
+import type { Subject } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import { VotesCast } from './votes-cast.ts';
 
 function votesAmong(shared: readonly Listener[]): VotesCast {
   return shared.find((listener) => listener instanceof VotesCast)!;

@@ -1,12 +1,12 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { EXTRA_LOAD_SESSIONS } from '../../../../core/models/extra-load.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Given, Proposes } from '../observations.js';
-import { nameOfValue, type Value } from '../vote.js';
-import { CHOSEN } from './subjects.js';
-import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { EXTRA_LOAD_SESSIONS } from '../../../../core/models/extra-load.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Given, Proposes } from '../observations.ts';
+import { nameOfValue, type Value } from '../vote.ts';
+import { CHOSEN } from './subjects.ts';
+import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.ts';
 
 /** @internal */
 export class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatcher {

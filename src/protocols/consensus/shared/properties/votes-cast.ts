@@ -1,13 +1,13 @@
-import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { isEqual } from '../../../../core/sim/plain-data.js';
-import type { World } from '../../../../core/sim/world.js';
-import { type Ballot, compareBallots, epochOf, isSameBallot } from '../ballot.js';
-import { quorumOf } from '../quorums.js';
-import { isSameValue, type Value, type Vote } from '../vote.js';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { isEqual } from '../../../../core/sim/plain-data.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { type Ballot, compareBallots, epochOf, isSameBallot } from '../ballot.ts';
+import { quorumOf } from '../quorums.ts';
+import { isSameValue, type Value, type Vote } from '../vote.ts';
 
 /** A vote that is durable on its acceptor's disk. */
 export interface CastVote extends Vote {

@@ -1,8 +1,8 @@
-import type { Moment } from '../../../../core/checkers/property.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Ballot } from '../ballot.js';
-import { nameOfValue } from '../vote.js';
-import type { CastVote } from './votes-cast.js';
+import type { Moment } from '../../../../core/checkers/property.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Ballot } from '../ballot.ts';
+import { nameOfValue } from '../vote.ts';
+import type { CastVote } from './votes-cast.ts';
 
 /** Formats a ballot, for example `ballot (3, n2)`. */
 export function ballotName(world: World, { round, node, name }: Ballot): string {

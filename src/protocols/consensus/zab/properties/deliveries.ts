@@ -1,10 +1,10 @@
-import type { PropertyContext } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import type { Log } from '../../../../core/sim/disk/disk-types.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Transaction, Zxid } from '../messages.js';
+import type { PropertyContext } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import type { Log } from '../../../../core/sim/disk/disk-types.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Transaction, Zxid } from '../messages.ts';
 
 /** A broadcast or delivered transaction, identified by its zxid and its client command. */
 export interface Placed extends Zxid {

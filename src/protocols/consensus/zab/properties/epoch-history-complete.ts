@@ -1,7 +1,7 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { NewLeader, SnapshotOfState, Transaction } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { NewLeader, SnapshotOfState, Transaction } from '../messages.ts';
 
 /** Checks the disk after each restart, because elections rely on the persisted epoch and history. */
 class EpochHistoryComplete implements Listener {

@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { AckEpoch } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { AckEpoch } from '../messages.ts';
 
 /** The messages with which a follower acknowledges its leader. */
 const ACKNOWLEDGEMENTS: readonly string[] = ['AckEpoch', 'AckNewLeader', 'Ack', 'Pong'];

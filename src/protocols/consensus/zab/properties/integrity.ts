@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Deliveries, describeTransaction, isSame, type Placed } from './deliveries.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Deliveries, describeTransaction, isSame, type Placed } from './deliveries.ts';
 
 class Integrity extends Deliveries {
   /** The broadcast transactions, keyed by epoch and then by index. */

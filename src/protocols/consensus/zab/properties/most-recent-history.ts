@@ -1,9 +1,9 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { AckEpoch, Recency, SnapshotOfState, Transaction } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { AckEpoch, Recency, SnapshotOfState, Transaction } from '../messages.ts';
 
 /** A prospective leader's epoch, with the promises it has received and the recency of each follower's history. */
 interface Attempt extends Recency {

@@ -1,6 +1,6 @@
-import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { Deliveries, describeTransaction, type Placed } from './deliveries.ts';
 
 /** Records when the primary of an epoch started broadcasting, and how much it had delivered by then. */
 interface Beginning {

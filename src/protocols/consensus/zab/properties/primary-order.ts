@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Deliveries, describeTransaction, type Placed } from './deliveries.ts';
 
 /** Checks local primary order within an epoch and global primary order across epochs. */
 class PrimaryOrder extends Deliveries {

@@ -1,6 +1,6 @@
-import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Deliveries, describeTransaction, type Placed } from './deliveries.ts';
 
 /**
  * The `agreement` property ensures that servers deliver the same transaction at each index, so total order only

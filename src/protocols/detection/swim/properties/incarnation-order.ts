@@ -1,8 +1,8 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { Update } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { Update } from '../messages.ts';
 
 interface View extends Update {
   readonly deadIsFinal: boolean;

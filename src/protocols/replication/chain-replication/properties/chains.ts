@@ -1,8 +1,8 @@
-import type { PropertyContext } from '../../../../core/checkers/property.js';
-import type { Log } from '../../../../core/sim/disk/disk-types.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Entry } from '../messages.js';
+import type { PropertyContext } from '../../../../core/checkers/property.ts';
+import type { Log } from '../../../../core/sim/disk/disk-types.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Entry } from '../messages.ts';
 
 /** A configuration that a server has entered. */
 export interface Entered {

@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { type Ballot, compareBallots, NO_BALLOT } from '../../../consensus/shared/ballot.js';
-import type { Accept, AcceptedConfiguration, Configuration, Decided } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { type Ballot, compareBallots, NO_BALLOT } from '../../../consensus/shared/ballot.ts';
+import type { Accept, AcceptedConfiguration, Configuration, Decided } from '../messages.ts';
 
 /** Checks the masters' Paxos messages against their persisted state. */
 class DecidedByMajority implements Listener {

@@ -1,8 +1,8 @@
-import type { PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Ping } from '../messages.js';
-import { Chains, type Entered } from './chains.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Ping } from '../messages.ts';
+import { Chains, type Entered } from './chains.ts';
 
 /**
  * Checks each update when it first commits. Every server must have the update, because any one server may be the only

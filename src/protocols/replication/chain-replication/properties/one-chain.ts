@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Chains, type Entered } from './chains.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Chains, type Entered } from './chains.ts';
 
 class OneChain extends Chains {
   /** For each configuration number, the first server that entered it and the chain that it saw. */

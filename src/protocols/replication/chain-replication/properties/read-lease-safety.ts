@@ -1,10 +1,10 @@
-import { duration } from '../../../../core/base/text/quantities.js';
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { Configuration, Membership, Ping } from '../messages.js';
-import type { ChainOptions } from '../options.js';
+import { duration } from '../../../../core/base/text/quantities.ts';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { Configuration, Membership, Ping } from '../messages.ts';
+import type { ChainOptions } from '../options.ts';
 
 /**
  * Records the last ping that a master received from a server, and the time at which a ping last renewed the server's

@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { Chains } from './chains.js';
+import type { PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { Chains } from './chains.ts';
 
 class UpdatePropagation extends Chains {
   onAppend(node: NodeId, name: string, index: number): void {

@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { type Layout, NO_LAYOUT, replacedRanges } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { type Layout, NO_LAYOUT, replacedRanges } from '../messages.ts';
 
 class DistinctReplicas implements Listener {
   private readonly context: PropertyContext;

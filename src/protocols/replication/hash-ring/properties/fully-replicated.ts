@@ -1,7 +1,7 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.ts';
 
 /** The minimum interval between checks while some replica still lacks an acknowledged write. */
 const PERIOD: Microseconds = 10_000;

@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.js';
-import { type Layout, NO_LAYOUT, type Range, replacedRanges } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.ts';
+import { type Layout, NO_LAYOUT, type Range, replacedRanges } from '../messages.ts';
 
 /** The ranges that a node starts or stops serving. */
 export interface Ranges {

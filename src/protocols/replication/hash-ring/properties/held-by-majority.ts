@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Reply } from '../../../../core/models/client.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedWrites, layoutOf } from '../acknowledged-writes.js';
-import { rangeOf } from '../placement.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Reply } from '../../../../core/models/client.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedWrites, layoutOf } from '../acknowledged-writes.ts';
+import { rangeOf } from '../placement.ts';
 
 class HeldByMajority implements Listener {
   private readonly context: PropertyContext;

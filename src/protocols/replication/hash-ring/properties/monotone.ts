@@ -1,7 +1,7 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { type Layout, NO_LAYOUT } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { type Layout, NO_LAYOUT } from '../messages.ts';
 
 /** The event that is emitted when rebalancing has finished and every range is on its target replicas. */
 export interface Settled {

@@ -1,7 +1,7 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { type Layout, type Range, replacedRanges } from '../messages.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { type Layout, type Range, replacedRanges } from '../messages.ts';
 
 /** Checks the layouts that replicas receive. The coordinator may safely lose a layout that it never announced. */
 class OneOwner implements Listener {

@@ -1,5 +1,5 @@
-import type { Json, Model } from '../../../../core/models/model.js';
-import { compareUpdates, type ObjectType, type Update } from './object-type.js';
+import type { Json, Model } from '../../../../core/models/model.ts';
+import { compareUpdates, type ObjectType, type Update } from './object-type.ts';
 
 /** The winning write, or null before the first write. */
 type Written = (Omit<Update, 'operation'> & { readonly value: Json }) | null;

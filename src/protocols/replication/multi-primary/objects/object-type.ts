@@ -1,7 +1,7 @@
-import { equalJson } from '../../../../core/models/json.js';
-import type { Json, Operation } from '../../../../core/models/model.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { joined, type Vector } from '../vectors.js';
+import { equalJson } from '../../../../core/models/json.ts';
+import type { Json, Operation } from '../../../../core/models/model.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { joined, type Vector } from '../vectors.ts';
 
 /** An update that a replica has accepted, in the form that is applied to an object. */
 export interface Update {

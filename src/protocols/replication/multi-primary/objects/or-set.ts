@@ -1,7 +1,7 @@
-import { canonicalText, compareJson } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { ObjectType } from './object-type.js';
+import { canonicalText, compareJson } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { ObjectType } from './object-type.ts';
 
 /**
  * An item that was added to the set. The item's tag identifies the client operation, so a retry produces the same tag.

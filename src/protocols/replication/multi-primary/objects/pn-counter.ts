@@ -1,5 +1,5 @@
-import type { Json } from '../../../../core/models/model.js';
-import type { ObjectType } from './object-type.js';
+import type { Json } from '../../../../core/models/model.ts';
+import type { ObjectType } from './object-type.ts';
 
 /** The total that each session has added and subtracted. */
 export type Counts = Readonly<Record<string, readonly [added: number, subtracted: number]>>;

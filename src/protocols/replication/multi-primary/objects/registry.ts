@@ -1,10 +1,10 @@
-import type { Model } from '../../../../core/models/model.js';
-import type { MultiPrimaryOptions } from '../options.js';
-import { lastWriter } from './last-writer.js';
-import type { ObjectType } from './object-type.js';
-import { orSet } from './or-set.js';
-import { pnCounter } from './pn-counter.js';
-import { siblings } from './siblings.js';
+import type { Model } from '../../../../core/models/model.ts';
+import type { MultiPrimaryOptions } from '../options.ts';
+import { lastWriter } from './last-writer.ts';
+import type { ObjectType } from './object-type.ts';
+import { orSet } from './or-set.ts';
+import { pnCounter } from './pn-counter.ts';
+import { siblings } from './siblings.ts';
 
 /** Returns the data type that resolves conflicts for a model. */
 export function objectTypeOf(resolve: MultiPrimaryOptions['resolve'], model: Model): ObjectType {

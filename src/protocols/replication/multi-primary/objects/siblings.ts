@@ -1,7 +1,7 @@
-import { canonicalText, compareJson } from '../../../../core/models/json.js';
-import type { Json, Model } from '../../../../core/models/model.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Held, ObjectType } from './object-type.js';
+import { canonicalText, compareJson } from '../../../../core/models/json.ts';
+import type { Json, Model } from '../../../../core/models/model.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Held, ObjectType } from './object-type.ts';
 
 interface Sibling {
   readonly node: NodeId;

@@ -1,11 +1,11 @@
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import type { Reply } from '../../../../core/models/client.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Held } from '../objects/object-type.js';
-import type { TakenUpdate } from '../update-log.js';
-import { ownUpdates } from '../vectors.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import type { Reply } from '../../../../core/models/client.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Held } from '../objects/object-type.ts';
+import type { TakenUpdate } from '../update-log.ts';
+import { ownUpdates } from '../vectors.ts';
 
 /** Whenever a reply is sent, checks that the update is on the disk of the node that accepted it. */
 class AcknowledgedIsDurable implements Pick<Listener, 'onSend' | 'onCrash'>, Hears<'takes:update', TakenUpdate> {

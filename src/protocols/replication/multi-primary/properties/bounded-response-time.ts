@@ -1,9 +1,9 @@
-import { duration } from '../../../../core/base/text/quantities.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
+import { duration } from '../../../../core/base/text/quantities.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
 
 /** A request that a node has received but not yet replied to. */
 interface PendingRequest {

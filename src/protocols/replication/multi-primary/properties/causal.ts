@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { Held } from '../objects/object-type.js';
-import { covers, ownUpdates, type Vector } from '../vectors.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { Held } from '../objects/object-type.ts';
+import { covers, ownUpdates, type Vector } from '../vectors.ts';
 
 /** Checks that a replica has the causal dependencies of every update that it applies. */
 class Causal implements Listener {

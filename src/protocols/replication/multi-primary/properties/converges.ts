@@ -1,11 +1,11 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { canonicalText } from '../../../../core/models/json.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { type Held, haveSameValue, type ObjectType } from '../objects/object-type.js';
-import { objectTypeOf } from '../objects/registry.js';
-import type { MultiPrimaryOptions } from '../options.js';
-import { ownUpdates } from '../vectors.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { canonicalText } from '../../../../core/models/json.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { type Held, haveSameValue, type ObjectType } from '../objects/object-type.ts';
+import { objectTypeOf } from '../objects/registry.ts';
+import type { MultiPrimaryOptions } from '../options.ts';
+import { ownUpdates } from '../vectors.ts';
 
 interface Seen extends Moment {
   readonly content: unknown;

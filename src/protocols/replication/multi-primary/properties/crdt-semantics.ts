@@ -1,12 +1,12 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { canonicalText, compareJson } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Held } from '../objects/object-type.js';
-import { objectTypeOf } from '../objects/registry.js';
-import type { MultiPrimaryOptions } from '../options.js';
-import { type LoggedUpdate, UpdateLog } from '../update-log.js';
-import { joined, type Vector } from '../vectors.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { canonicalText, compareJson } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Held } from '../objects/object-type.ts';
+import { objectTypeOf } from '../objects/registry.ts';
+import type { MultiPrimaryOptions } from '../options.ts';
+import { type LoggedUpdate, UpdateLog } from '../update-log.ts';
+import { joined, type Vector } from '../vectors.ts';
 
 /**
  * At the end of a run, compares each replica's values with the expected values. A declarative specification computes

@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { canonicalText } from '../../../../core/models/json.js';
-import type { Hears } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { type Held, haveSameValue, merged as mergedBy, type ObjectType } from '../objects/object-type.js';
-import { objectTypeOf } from '../objects/registry.js';
-import type { MultiPrimaryOptions } from '../options.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { canonicalText } from '../../../../core/models/json.ts';
+import type { Hears } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { type Held, haveSameValue, merged as mergedBy, type ObjectType } from '../objects/object-type.ts';
+import { objectTypeOf } from '../objects/registry.ts';
+import type { MultiPrimaryOptions } from '../options.ts';
 
 interface Merge {
   readonly key: string;

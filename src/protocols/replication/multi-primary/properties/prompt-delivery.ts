@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Push } from '../messages.js';
-import type { MultiPrimaryOptions } from '../options.js';
-import type { Vector } from '../vectors.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Push } from '../messages.ts';
+import type { MultiPrimaryOptions } from '../options.ts';
+import type { Vector } from '../vectors.ts';
 
 interface Arrived {
   readonly from: NodeId;

@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Held } from '../objects/object-type.js';
-import { UpdateLog } from '../update-log.js';
-import type { Vector } from '../vectors.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Held } from '../objects/object-type.ts';
+import { UpdateLog } from '../update-log.ts';
+import type { Vector } from '../vectors.ts';
 
 /**
  * Checks each version vector against the replica's objects, because peers never resend an update that the vector lists

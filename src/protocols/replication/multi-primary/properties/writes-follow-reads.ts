@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { canonicalText } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { TakenUpdate } from '../update-log.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { canonicalText } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { TakenUpdate } from '../update-log.ts';
 
 /** The maximum number of values whose timestamps are remembered. The oldest values are evicted first. */
 const REMEMBERED = 1000;

@@ -1,8 +1,8 @@
-import type { Moment, PropertyContext } from '../../../../core/checkers/property.js';
-import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Entry } from '../messages.js';
+import type { Moment, PropertyContext } from '../../../../core/checkers/property.ts';
+import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Entry } from '../messages.ts';
 
 interface Command {
   readonly session: number;

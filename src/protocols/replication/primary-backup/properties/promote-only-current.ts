@@ -1,8 +1,8 @@
-import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedUpdates } from './acknowledged-updates.js';
+import { type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedUpdates } from './acknowledged-updates.ts';
 
 /** Checks each new primary against the updates acknowledged so far. */
 class PromoteOnlyCurrent extends AcknowledgedUpdates {

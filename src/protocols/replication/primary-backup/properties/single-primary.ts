@@ -1,9 +1,9 @@
-import { instant } from '../../../../core/base/text/quantities.js';
-import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
+import { instant } from '../../../../core/base/text/quantities.ts';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
 
 interface Update {
   readonly view: number;

@@ -1,6 +1,6 @@
-import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.js';
-import { ReplicaReasons } from './replica.js';
-import { ViewServiceReasons } from './view-service.js';
+import { type Explainer, type ExplainerContext, perServer } from '../../../../core/protocol/narration/reasons.ts';
+import { ReplicaReasons } from './replica.ts';
+import { ViewServiceReasons } from './view-service.ts';
 
 export function primaryBackupExplainers(context: ExplainerContext): readonly Explainer[] {
   const { roles, servers } = context;

@@ -1,4 +1,4 @@
-import type { Reply } from '../../../../core/models/client.js';
+import type { Reply } from '../../../../core/models/client.ts';
 import {
   breach,
   type ExplainerContext,
@@ -11,9 +11,9 @@ import {
   step,
   type TracedDisk,
   wait,
-} from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import type { Entry, Replicate, ReplicateAck, View } from '../messages.js';
+} from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import type { Entry, Replicate, ReplicateAck, View } from '../messages.ts';
 
 const MAYBE_DEPOSED = 'in which it may no longer be the primary';
 

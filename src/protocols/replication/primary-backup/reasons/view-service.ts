@@ -8,9 +8,9 @@ import {
   type Reason,
   step,
   wait,
-} from '../../../../core/protocol/narration/reasons.js';
-import type { PicturedEvent } from '../../../../core/protocol/picture.js';
-import type { Ping, ViewState } from '../messages.js';
+} from '../../../../core/protocol/narration/reasons.ts';
+import type { PicturedEvent } from '../../../../core/protocol/picture.ts';
+import type { Ping, ViewState } from '../messages.ts';
 
 /** Explains why a member of the view service changes the view, or leaves it as it is. */
 export class ViewServiceReasons {

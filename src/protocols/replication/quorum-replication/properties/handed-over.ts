@@ -1,8 +1,8 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Hint } from '../replica.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Hint } from '../replica.ts';
 
 /**
  * The hints that existed at the start of a liveness window and have not been delivered yet. Once all have been

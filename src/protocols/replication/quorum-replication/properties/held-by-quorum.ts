@@ -1,15 +1,15 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Reply } from '../../../../core/models/client.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedWrites, versionOf, versionWith } from '../acknowledged-writes.js';
-import { hintName } from '../on-disk.js';
-import type { QuorumOptions } from '../options.js';
-import { preferenceList } from '../preference-list.js';
-import type { Hint } from '../replica.js';
-import { compareVersions, type Entry, type Version } from '../versions.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Reply } from '../../../../core/models/client.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedWrites, versionOf, versionWith } from '../acknowledged-writes.ts';
+import { hintName } from '../on-disk.ts';
+import type { QuorumOptions } from '../options.ts';
+import { preferenceList } from '../preference-list.ts';
+import type { Hint } from '../replica.ts';
+import { compareVersions, type Entry, type Version } from '../versions.ts';
 
 /**
  * Whenever a reply is sent, checks it against the replicas' disks. At the end of the run, checks the newest write to

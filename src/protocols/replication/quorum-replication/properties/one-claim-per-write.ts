@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Claim, Held } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Claim, Held } from '../messages.ts';
 
 /**
  * A claim records which coordinator may choose a write's version. This checker compares each claim that a replica

@@ -1,11 +1,11 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { commandName } from '../../../../core/checkers/state-machine-safety.js';
-import { majorityOf } from '../../../../core/protocol/quorum.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Claim, Store } from '../messages.js';
-import type { QuorumOptions } from '../options.js';
-import type { Entry } from '../versions.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
+import { majorityOf } from '../../../../core/protocol/quorum.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Claim, Store } from '../messages.ts';
+import type { QuorumOptions } from '../options.ts';
+import type { Entry } from '../versions.ts';
 
 /** A two-way mapping between the version numbers and sequence numbers of one session's writes to one key. */
 interface Writes {

@@ -1,12 +1,12 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { canonicalText } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { AcknowledgedWrites, versionOf } from '../acknowledged-writes.js';
-import type { Store } from '../messages.js';
-import { compareVersions, type Entry, formatVersion, type Version } from '../versions.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { canonicalText } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { AcknowledgedWrites, versionOf } from '../acknowledged-writes.ts';
+import type { Store } from '../messages.ts';
+import { compareVersions, type Entry, formatVersion, type Version } from '../versions.ts';
 
 /** A client operation, and the newest version that had been acknowledged when it was invoked. */
 interface Invocation {

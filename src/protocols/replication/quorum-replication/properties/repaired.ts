@@ -1,10 +1,10 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import { AcknowledgedWrites } from '../acknowledged-writes.js';
-import type { Query } from '../messages.js';
-import { compareVersions, type Entry, formatVersion, type Version } from '../versions.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { AcknowledgedWrites } from '../acknowledged-writes.ts';
+import type { Query } from '../messages.ts';
+import { compareVersions, type Entry, formatVersion, type Version } from '../versions.ts';
 
 /**
  * The versions that were acknowledged before a liveness window began, and the replicas that lacked those versions when

@@ -1,11 +1,11 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { HandedOff, HandOff, Held, Query, Store, Stored } from '../messages.js';
-import { newestOnDisk, newestWritten } from '../on-disk.js';
-import type { QuorumOptions } from '../options.js';
-import { compareVersions, formatVersion, type Version } from '../versions.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { HandedOff, HandOff, Held, Query, Store, Stored } from '../messages.ts';
+import { newestOnDisk, newestWritten } from '../on-disk.ts';
+import type { QuorumOptions } from '../options.ts';
+import { compareVersions, formatVersion, type Version } from '../versions.ts';
 
 /** The minimum version that a replica must have persisted when it responds. */
 interface Due {

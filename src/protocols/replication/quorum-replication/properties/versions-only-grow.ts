@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { compareVersions, type Entry, formatVersion } from '../versions.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { compareVersions, type Entry, formatVersion } from '../versions.ts';
 
 /** Compares each entry that a replica writes with the entry that it replaces. */
 class VersionsOnlyGrow implements Listener {

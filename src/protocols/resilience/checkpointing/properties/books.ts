@@ -1,9 +1,9 @@
-import type { Moment } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import { INITIAL_BALANCE } from '../payments.js';
+import type { Moment } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { INITIAL_BALANCE } from '../payments.ts';
 
 /** Obsolete ledger entries are pruned only once the number of entries reaches this threshold. */
 const PRUNE_THRESHOLD = 100;

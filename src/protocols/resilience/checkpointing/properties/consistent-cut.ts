@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Position } from '../channels.js';
-import { type Checkpoint, startOf } from '../checkpoint.js';
-import { Books } from './books.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Position } from '../channels.ts';
+import { type Checkpoint, startOf } from '../checkpoint.ts';
+import { Books } from './books.ts';
 
 /** One process's part of a global checkpoint. */
 interface Part {

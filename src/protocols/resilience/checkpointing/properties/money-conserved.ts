@@ -1,12 +1,12 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { Checkpoint } from '../checkpoint.js';
-import type { ChannelMessage } from '../messages.js';
-import { INITIAL_BALANCE } from '../payments.js';
-import { Books } from './books.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { Checkpoint } from '../checkpoint.ts';
+import type { ChannelMessage } from '../messages.ts';
+import { INITIAL_BALANCE } from '../payments.ts';
+import { Books } from './books.ts';
 
 /**
  * Checks the total amount of money in every complete checkpoint, and tracks every payment. Also checks the balances

@@ -1,10 +1,10 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Reply } from '../../../../core/models/client.js';
-import { eachOf } from '../../../../core/sim/each-of.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Checkpoint } from '../checkpoint.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Reply } from '../../../../core/models/client.ts';
+import { eachOf } from '../../../../core/sim/each-of.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Checkpoint } from '../checkpoint.ts';
 
 interface Output extends Moment {
   readonly client: NodeId;

@@ -1,8 +1,8 @@
-import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.js';
-import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
-import type { Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import { Books } from './books.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../core/checkers/liveness/monitor.ts';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.ts';
+import type { Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { Books } from './books.ts';
 
 /**
  * The payment counts at the start of a liveness window, indexed by payer and payee, and the time by which all those

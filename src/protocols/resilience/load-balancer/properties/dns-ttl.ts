@@ -1,9 +1,9 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Reply } from '../../../../core/models/client.js';
-import type { Hears, Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { LoadBalancerOptions } from '../options.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Reply } from '../../../../core/models/client.ts';
+import type { Hears, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { LoadBalancerOptions } from '../options.ts';
 
 interface CachedAddress {
   readonly balancer: NodeId;

@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { MembershipChange, Reconfigure } from '../../../../core/sim/membership.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Standing } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { MembershipChange, Reconfigure } from '../../../../core/sim/membership.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Standing } from '../messages.ts';
 
 class GracefulDrain implements Listener {
   private readonly context: PropertyContext;

@@ -1,11 +1,11 @@
-import { plural } from '../../../../core/base/text/quantities.js';
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import { UNCOUNTED_ROUND } from '../health-checks.js';
-import type { Check, Health } from '../messages.js';
-import type { LoadBalancerOptions } from '../options.js';
+import { plural } from '../../../../core/base/text/quantities.ts';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import { UNCOUNTED_ROUND } from '../health-checks.ts';
+import type { Check, Health } from '../messages.ts';
+import type { LoadBalancerOptions } from '../options.ts';
 
 /** The health-check history of one node, as seen by one checker. */
 interface Checked {

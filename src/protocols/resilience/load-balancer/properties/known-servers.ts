@@ -1,8 +1,8 @@
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.js';
-import type { World } from '../../../../core/sim/world.js';
-import type { Health, Standing } from '../messages.js';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, Microseconds, NodeId } from '../../../../core/sim/message.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import type { Health, Standing } from '../messages.ts';
 
 /** A balancer's knowledge of one server. */
 export interface KnownServer {

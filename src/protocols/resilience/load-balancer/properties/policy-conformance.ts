@@ -1,10 +1,10 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Done, Work } from '../messages.js';
-import type { LoadBalancerOptions } from '../options.js';
-import { type KnownServer, KnownServers } from './known-servers.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Done, Work } from '../messages.ts';
+import type { LoadBalancerOptions } from '../options.ts';
+import { type KnownServer, KnownServers } from './known-servers.ts';
 
 /** Tracks the requests that one balancer has forwarded. */
 class Passed {

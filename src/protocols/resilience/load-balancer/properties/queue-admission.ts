@@ -1,8 +1,8 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Done } from '../messages.js';
-import type { LoadBalancerOptions } from '../options.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Done } from '../messages.ts';
+import type { LoadBalancerOptions } from '../options.ts';
 
 /** The work that a server has accepted but not yet responded to. */
 interface Load {

@@ -1,11 +1,11 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Reply, Request } from '../../../../core/models/client.js';
-import { equalJson } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Observations } from '../../../../core/sim/listening/observation.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Done, Work } from '../messages.js';
+import type { PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Reply, Request } from '../../../../core/models/client.ts';
+import { equalJson } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Observations } from '../../../../core/sim/listening/observation.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Done, Work } from '../messages.ts';
 
 /** A request that a balancer has received. */
 interface Taken {

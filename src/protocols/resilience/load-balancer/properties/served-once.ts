@@ -1,7 +1,7 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { Message, NodeId } from '../../../../core/sim/message.js';
-import type { Done, Work } from '../messages.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../core/checkers/property.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { Message, NodeId } from '../../../../core/sim/message.ts';
+import type { Done, Work } from '../messages.ts';
 
 /** The time at which a balancer forwarded a command, and the server that it chose. */
 interface Passed extends Moment {

@@ -1,8 +1,8 @@
-import type { Instant, Outcome, ParsedCall, ParsedEvent } from '../../../../core/histories/parsed-event.js';
-import type { Warnings } from '../../../../core/histories/warnings.js';
-import { Column } from '../../../../core/models/column.js';
-import { ColumnHistory } from '../column-history.js';
-import { compareInstants } from './times.js';
+import type { Instant, Outcome, ParsedCall, ParsedEvent } from '../../../../core/histories/parsed-event.ts';
+import type { Warnings } from '../../../../core/histories/warnings.ts';
+import { Column } from '../../../../core/models/column.ts';
+import { ColumnHistory } from '../column-history.ts';
+import { compareInstants } from './times.ts';
 
 /**
  * Overlapping operations of one process are given separate process numbers, which differ by multiples of a power of

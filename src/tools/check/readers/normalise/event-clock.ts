@@ -1,7 +1,7 @@
-import type { Instant, ParsedEvent } from '../../../../core/histories/parsed-event.js';
-import type { HistoryWarning } from '../../../../core/histories/warnings.js';
-import { Column } from '../../../../core/models/column.js';
-import { compareInstants } from './times.js';
+import type { Instant, ParsedEvent } from '../../../../core/histories/parsed-event.ts';
+import type { HistoryWarning } from '../../../../core/histories/warnings.ts';
+import { Column } from '../../../../core/models/column.ts';
+import { compareInstants } from './times.ts';
 
 interface Stamp {
   readonly at: Instant;

@@ -1,5 +1,5 @@
-import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/histories/fields.js';
-import { compareWithError, isBareFalse, outcomeNamed, outcomeOf } from '../../../../core/histories/outcomes.js';
+import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/histories/fields.ts';
+import { compareWithError, isBareFalse, outcomeNamed, outcomeOf } from '../../../../core/histories/outcomes.ts';
 import {
   EXAMPLE_EVENT,
   eventTypes,
@@ -7,16 +7,16 @@ import {
   isNemesis,
   type ParsedCall,
   type ParsedEvent,
-} from '../../../../core/histories/parsed-event.js';
-import { shown, Warnings } from '../../../../core/histories/warnings.js';
-import { isRecord } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import type { HistoryEvent } from '../../../../core/workloads/history.js';
-import { MAY_HAVE_THOUSANDS } from '../records/decimal-marks.js';
-import { EventClock } from './event-clock.js';
-import { FileFields } from './file-fields.js';
-import { Processes } from './processes.js';
-import { Times } from './times.js';
+} from '../../../../core/histories/parsed-event.ts';
+import { shown, Warnings } from '../../../../core/histories/warnings.ts';
+import { isRecord } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import type { HistoryEvent } from '../../../../core/workloads/history.ts';
+import { MAY_HAVE_THOUSANDS } from '../records/decimal-marks.ts';
+import { EventClock } from './event-clock.ts';
+import { FileFields } from './file-fields.ts';
+import { Processes } from './processes.ts';
+import { Times } from './times.ts';
 
 /**
  * A return time of at least this value means that the operation never completed. Porcupine's users record a timeout as

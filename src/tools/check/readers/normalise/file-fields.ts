@@ -5,11 +5,11 @@ import {
   type KnownFields,
   meaningOf,
   unitOf,
-} from '../../../../core/histories/fields.js';
-import type { Outcome } from '../../../../core/histories/parsed-event.js';
-import type { Json } from '../../../../core/models/model.js';
-import { MOST_FIELDS, tooWide } from '../limits.js';
-import { OutcomeEvidence } from './outcome-evidence.js';
+} from '../../../../core/histories/fields.ts';
+import type { Outcome } from '../../../../core/histories/parsed-event.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import { MOST_FIELDS, tooWide } from '../limits.ts';
+import { OutcomeEvidence } from './outcome-evidence.ts';
 
 /** A field with one of these meanings says what an operation did. */
 const DECISIVE: readonly (FieldName | null)[] = ['key', 'value', 'input', 'output'];

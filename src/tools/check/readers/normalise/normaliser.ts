@@ -1,11 +1,11 @@
-import type { Fields } from '../../../../core/histories/fields.js';
-import type { EventTaker, ParsedEvent } from '../../../../core/histories/parsed-event.js';
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import type { Json } from '../../../../core/models/model.js';
-import { refuseInexact } from '../limits.js';
-import type { HistoryFormat, Place, RecordTaker } from '../records/record-source.js';
-import { CallOrder } from './call-order.js';
-import { EventParser } from './event-parser.js';
+import type { Fields } from '../../../../core/histories/fields.ts';
+import type { EventTaker, ParsedEvent } from '../../../../core/histories/parsed-event.ts';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import { refuseInexact } from '../limits.ts';
+import type { HistoryFormat, Place, RecordTaker } from '../records/record-source.ts';
+import { CallOrder } from './call-order.ts';
+import { EventParser } from './event-parser.ts';
 
 /** What a file has shown, apart from its events. */
 export type HistoryFile = Readonly<Omit<Normaliser, 'take' | 'end'>>;

@@ -1,6 +1,6 @@
-import { outcomeNamed, resemblesOutcome } from '../../../../core/histories/outcomes.js';
-import type { Outcome } from '../../../../core/histories/parsed-event.js';
-import type { Json } from '../../../../core/models/model.js';
+import { outcomeNamed, resemblesOutcome } from '../../../../core/histories/outcomes.ts';
+import type { Outcome } from '../../../../core/histories/parsed-event.ts';
+import type { Json } from '../../../../core/models/model.ts';
 
 const NAME_OF_OUTCOME =
   /(^|[^a-z])(is|was|has)?(rc|code|status|result|ok|succe(ss(ful)?|eded)|committed|applied|ack(ed|nowledged)?|failed|aborted|rolled.?back|timed.?out)$/i;

@@ -1,6 +1,6 @@
-import { EXAMPLE_EVENT, isNemesis } from '../../../../core/histories/parsed-event.js';
-import { shown } from '../../../../core/histories/warnings.js';
-import type { Json } from '../../../../core/models/model.js';
+import { EXAMPLE_EVENT, isNemesis } from '../../../../core/histories/parsed-event.ts';
+import { shown } from '../../../../core/histories/warnings.ts';
+import type { Json } from '../../../../core/models/model.ts';
 
 /**
  * Processes that have names are assigned numbers starting at 0, or starting at this value if the file also has numbered

@@ -1,6 +1,6 @@
-import type { Instant } from '../../../../core/histories/parsed-event.js';
-import { shown } from '../../../../core/histories/warnings.js';
-import type { Json } from '../../../../core/models/model.js';
+import type { Instant } from '../../../../core/histories/parsed-event.ts';
+import { shown } from '../../../../core/histories/warnings.ts';
+import type { Json } from '../../../../core/models/model.ts';
 
 const MS_PER_MINUTE = 60_000;
 const DECIMAL = /^(\d+)(\.\d*)?$/;

@@ -1,7 +1,7 @@
 import { type Options, parse } from 'csv-parse/sync';
-import { type FieldName, meaningOf } from '../../../../core/histories/fields.js';
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import { MOST_FIELDS, tooWide } from '../limits.js';
+import { type FieldName, meaningOf } from '../../../../core/histories/fields.ts';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import { MOST_FIELDS, tooWide } from '../limits.ts';
 
 const DELIMITERS = [',', ';', '\t', '|'];
 /** A title or comments may precede the header. */

@@ -1,7 +1,7 @@
 import { CsvError, parse } from 'csv-parse/sync';
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import { type CsvHeader, csvOptions, LINE_END } from './csv-header.js';
-import type { Place } from './record-source.js';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import { type CsvHeader, csvOptions, LINE_END } from './csv-header.ts';
+import type { Place } from './record-source.ts';
 
 /** A quoted cell that is still open after this many characters is assumed to lack its closing quote. */
 const LONGEST_CELL = 2 ** 24;

@@ -1,12 +1,12 @@
-import type { FieldName, Fields } from '../../../../core/histories/fields.js';
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import type { Json } from '../../../../core/models/model.js';
-import { refuseDeep } from '../limits.js';
-import type { CsvHeader } from './csv-header.js';
-import { CsvRows, type Row } from './csv-rows.js';
-import { DecimalMarks } from './decimal-marks.js';
-import { EdnReader } from './edn.js';
-import type { RecordSource, RecordTaker } from './record-source.js';
+import type { FieldName, Fields } from '../../../../core/histories/fields.ts';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import { refuseDeep } from '../limits.ts';
+import type { CsvHeader } from './csv-header.ts';
+import { CsvRows, type Row } from './csv-rows.ts';
+import { DecimalMarks } from './decimal-marks.ts';
+import { EdnReader } from './edn.ts';
+import type { RecordSource, RecordTaker } from './record-source.ts';
 
 /** The rows of a longer text would outlive the young generation of the garbage collector. */
 const BLOCK = 2 ** 15;

@@ -1,4 +1,4 @@
-import { HistoryProblem } from '../../../../core/histories/problem.js';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
 
 /** A number such as `1,000` or `2.500`, whose separator may mark either decimals or thousands. */
 export const MAY_HAVE_THOUSANDS = /^-?[1-9]\d{0,2}[.,]\d{3}$/;

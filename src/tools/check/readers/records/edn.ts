@@ -1,6 +1,6 @@
-import { canonicalText } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import { MOST_LEVELS, TOO_DEEP } from '../limits.js';
+import { canonicalText } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import { MOST_LEVELS, TOO_DEEP } from '../limits.ts';
 
 /** An EDN syntax error with its 1-based line and column. */
 export class EdnProblem extends Error {

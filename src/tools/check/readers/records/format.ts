@@ -1,11 +1,11 @@
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import { CsvRecords } from './csv.js';
-import { csvHeaderOf } from './csv-header.js';
-import { EdnReader } from './edn.js';
-import { parseJsonRecord } from './json.js';
-import { parseLogLine, resemblesEvent } from './log-line.js';
-import type { HistoryFormat, RecordSource, RecordTaker } from './record-source.js';
-import { TextRecords } from './text-records.js';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import { CsvRecords } from './csv.ts';
+import { csvHeaderOf } from './csv-header.ts';
+import { EdnReader } from './edn.ts';
+import { parseJsonRecord } from './json.ts';
+import { parseLogLine, resemblesEvent } from './log-line.ts';
+import type { HistoryFormat, RecordSource, RecordTaker } from './record-source.ts';
+import { TextRecords } from './text-records.ts';
 
 /** The format is chosen from this much of a file. */
 export const FORMAT_WITHIN_CHARACTERS = 2 ** 16;

@@ -1,8 +1,8 @@
-import { type Fields, hasUsualNames } from '../../../../core/histories/fields.js';
-import { hasLongInteger, withLongIntegersAsText, withLongNumbersAsText } from '../../../../core/models/exact-json.js';
-import { isRecord } from '../../../../core/models/json.js';
-import { MOST_LEVELS, refuseDeep } from '../limits.js';
-import type { RecordTaker } from './record-source.js';
+import { type Fields, hasUsualNames } from '../../../../core/histories/fields.ts';
+import { hasLongInteger, withLongIntegersAsText, withLongNumbersAsText } from '../../../../core/models/exact-json.ts';
+import { isRecord } from '../../../../core/models/json.ts';
+import { MOST_LEVELS, refuseDeep } from '../limits.ts';
+import type { RecordTaker } from './record-source.ts';
 
 /** Start and end times with many digits are returned as strings, so that they are not rounded. */
 export function parseJsonRecord(text: string, names: RecordTaker['fields']): Fields {

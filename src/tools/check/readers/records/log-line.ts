@@ -1,5 +1,5 @@
-import type { Fields } from '../../../../core/histories/fields.js';
-import { EdnReader } from './edn.js';
+import type { Fields } from '../../../../core/histories/fields.ts';
+import { EdnReader } from './edn.ts';
 
 /** Matches `0 :invoke :write 3`, separated by tabs or spaces, after any logger prefix. */
 const event = /(?:^|\s)(\d+|:[\w-]+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$/;

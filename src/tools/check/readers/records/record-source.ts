@@ -1,6 +1,6 @@
-import type { Fields } from '../../../../core/histories/fields.js';
-import type { Warnings } from '../../../../core/histories/warnings.js';
-import type { FileFields } from '../normalise/file-fields.js';
+import type { Fields } from '../../../../core/histories/fields.ts';
+import type { Warnings } from '../../../../core/histories/warnings.ts';
+import type { FileFields } from '../normalise/file-fields.ts';
 
 /** JSON, EDN, CSV, or Jepsen's human-readable log. */
 export type HistoryFormat = 'ndjson' | 'edn' | 'csv' | 'log';

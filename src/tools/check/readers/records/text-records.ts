@@ -1,8 +1,8 @@
-import type { Fields } from '../../../../core/histories/fields.js';
-import { HistoryProblem } from '../../../../core/histories/problem.js';
-import { EdnProblem } from './edn.js';
-import { RecordCutter } from './record-cutter.js';
-import type { RecordSource, RecordTaker } from './record-source.js';
+import type { Fields } from '../../../../core/histories/fields.ts';
+import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import { EdnProblem } from './edn.ts';
+import { RecordCutter } from './record-cutter.ts';
+import type { RecordSource, RecordTaker } from './record-source.ts';
 
 /** Comments, and the forms that EDN discards. */
 const SKIPPED = /^\s*(;|\/\/|#\s|#_)/;

@@ -1,7 +1,7 @@
-import type { ConditionVerdict } from '../../../../core/checkers/check-history.js';
-import type { HistoryWarning } from '../../../../core/histories/warnings.js';
-import type { HistoryFormat } from '../../readers/records/record-source.js';
-import type { Excerpt } from './excerpt.js';
+import type { ConditionVerdict } from '../../../../core/checkers/check-history.ts';
+import type { HistoryWarning } from '../../../../core/histories/warnings.ts';
+import type { HistoryFormat } from '../../readers/records/record-source.ts';
+import type { Excerpt } from './excerpt.ts';
 
 /** A history file and the results of checking it. */
 export interface CheckedHistory {

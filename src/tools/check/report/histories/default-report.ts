@@ -1,15 +1,15 @@
-import { shortenedApart } from '../../../../core/base/text/shorten.js';
-import type { ConditionVerdict } from '../../../../core/checkers/check-history.js';
-import type { LinearizabilityViolation, Witness } from '../../../../core/checkers/linearizability/index.js';
-import { valueText } from '../../../../core/models/exact-json.js';
-import type { Verdict } from '../../../../core/runner/result.js';
-import { historyVerdict } from '../../../../core/verdicts/verdicts.js';
-import type { Painter } from '../../../../report/painter.js';
-import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../../../report/terminal/text.js';
-import { paintOf } from '../../../../report/terminal/verdict.js';
-import type { CheckedHistory } from './checked-history.js';
-import { labelOf, shortNames, timeDiagram } from './diagram.js';
-import { drawnOperations } from './diagram-operations.js';
+import { shortenedApart } from '../../../../core/base/text/shorten.ts';
+import type { ConditionVerdict } from '../../../../core/checkers/check-history.ts';
+import type { LinearizabilityViolation, Witness } from '../../../../core/checkers/linearizability/index.ts';
+import { valueText } from '../../../../core/models/exact-json.ts';
+import type { Verdict } from '../../../../core/runner/result.ts';
+import { historyVerdict } from '../../../../core/verdicts/verdicts.ts';
+import type { Painter } from '../../../../report/painter.ts';
+import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../../../report/terminal/text.ts';
+import { paintOf } from '../../../../report/terminal/verdict.ts';
+import type { CheckedHistory } from './checked-history.ts';
+import { labelOf, shortNames, timeDiagram } from './diagram.ts';
+import { drawnOperations } from './diagram-operations.ts';
 
 export interface HistoryReportOptions {
   readonly painter: Painter;

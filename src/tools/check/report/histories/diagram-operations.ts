@@ -1,5 +1,5 @@
-import type { DrawnOperation } from './diagram.js';
-import type { Excerpt } from './excerpt.js';
+import type { DrawnOperation } from './diagram.ts';
+import type { Excerpt } from './excerpt.ts';
 
 /** Returns the operations that the given events belong to. */
 export function drawnOperations(excerpt: Excerpt, events: readonly number[], culprit: number | null): DrawnOperation[] {

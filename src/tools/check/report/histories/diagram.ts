@@ -1,8 +1,8 @@
-import { shortenedApart } from '../../../../core/base/text/shorten.js';
-import { valueText } from '../../../../core/models/exact-json.js';
-import type { HistoryEvent } from '../../../../core/workloads/history.js';
-import type { Painter } from '../../../../report/painter.js';
-import { cut, left, printable, widest } from '../../../../report/terminal/text.js';
+import { shortenedApart } from '../../../../core/base/text/shorten.ts';
+import { valueText } from '../../../../core/models/exact-json.ts';
+import type { HistoryEvent } from '../../../../core/workloads/history.ts';
+import type { Painter } from '../../../../report/painter.ts';
+import { cut, left, printable, widest } from '../../../../report/terminal/text.ts';
 
 /** An operation in a time diagram. Events are identified by their index in the history. */
 export interface DrawnOperation {

@@ -1,5 +1,5 @@
-import { whoIs } from '../../../../core/base/text/process-names.js';
-import type { History, HistoryEvent } from '../../../../core/workloads/history.js';
+import { whoIs } from '../../../../core/base/text/process-names.ts';
+import type { History, HistoryEvent } from '../../../../core/workloads/history.ts';
 
 /**
  * An operation that a report shows, consisting of its invocation and its completion, if any. Events are identified by

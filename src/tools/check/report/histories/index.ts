@@ -1,6 +1,6 @@
-export type { HistoryPicture } from '../../../../report/page/history-picture.js';
-export { type CheckedHistory, type HistoryCounts, shownEvents } from './checked-history.js';
-export { historyReport } from './default-report.js';
-export { Excerpt } from './excerpt.js';
-export { historyDocument } from './json-report.js';
-export { pictureOf } from './picture.js';
+export type { HistoryPicture } from '../../../../report/page/history-picture.ts';
+export { type CheckedHistory, type HistoryCounts, shownEvents } from './checked-history.ts';
+export { historyReport } from './default-report.ts';
+export { Excerpt } from './excerpt.ts';
+export { historyDocument } from './json-report.ts';
+export { pictureOf } from './picture.ts';

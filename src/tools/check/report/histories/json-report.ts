@@ -1,8 +1,8 @@
-import type { ConditionVerdict } from '../../../../core/checkers/check-history.js';
-import { historyVerdict } from '../../../../core/verdicts/verdicts.js';
-import { headDocument, type JsonObject, type JsonValue } from '../../../../report/reporters/json-report.js';
-import type { CheckedHistory } from './checked-history.js';
-import type { Excerpt } from './excerpt.js';
+import type { ConditionVerdict } from '../../../../core/checkers/check-history.ts';
+import { historyVerdict } from '../../../../core/verdicts/verdicts.ts';
+import { headDocument, type JsonObject, type JsonValue } from '../../../../report/reporters/json-report.ts';
+import type { CheckedHistory } from './checked-history.ts';
+import type { Excerpt } from './excerpt.ts';
 
 /**
  * Builds the JSON report of `check`. Events are identified by line number. Times are in milliseconds with at most three

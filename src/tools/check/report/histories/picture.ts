@@ -1,10 +1,10 @@
-import { whoIs } from '../../../../core/base/text/process-names.js';
-import { withoutSecretAtEnd } from '../../../../core/base/text/secrets.js';
-import type { ConditionVerdict } from '../../../../core/checkers/check-history.js';
-import type { History, HistoryEvent } from '../../../../core/workloads/history.js';
-import type { HistoryPicture, PicturedOperation } from '../../../../report/page/history-picture.js';
-import { printable } from '../../../../report/terminal/text.js';
-import { labelOf } from './diagram.js';
+import { whoIs } from '../../../../core/base/text/process-names.ts';
+import { withoutSecretAtEnd } from '../../../../core/base/text/secrets.ts';
+import type { ConditionVerdict } from '../../../../core/checkers/check-history.ts';
+import type { History, HistoryEvent } from '../../../../core/workloads/history.ts';
+import type { HistoryPicture, PicturedOperation } from '../../../../report/page/history-picture.ts';
+import { printable } from '../../../../report/terminal/text.ts';
+import { labelOf } from './diagram.ts';
 
 /** The maximum number of operations to draw, because browsers struggle with larger pages. */
 const MOST_OPERATIONS = 20_000;

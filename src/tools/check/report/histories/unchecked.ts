@@ -1,8 +1,8 @@
-import { headDocument } from '../../../../report/reporters/json-report.js';
-import type { CheckReport } from '../../../../report/reporters/reporter.js';
-import { printable } from '../../../../report/terminal/text.js';
-import { badge } from '../../../../report/terminal/verdict.js';
-import type { JudgedHistory } from '../warnings.js';
+import { headDocument } from '../../../../report/reporters/json-report.ts';
+import type { CheckReport } from '../../../../report/reporters/reporter.ts';
+import { printable } from '../../../../report/terminal/text.ts';
+import { badge } from '../../../../report/terminal/verdict.ts';
+import type { JudgedHistory } from '../warnings.ts';
 
 /**
  * Creates the report for a file that could not be read as a history. The report ensures that the file is still counted

@@ -2,8 +2,8 @@ import type {
   LevelVerdict,
   TransactionModel,
   TransactionsResult,
-} from '../../../../core/checkers/transactions/index.js';
-import type { HistoryFormat } from '../../readers/records/record-source.js';
+} from '../../../../core/checkers/transactions/index.ts';
+import type { HistoryFormat } from '../../readers/records/record-source.ts';
 
 /** A transaction history file and the results of checking it. */
 export interface CheckedTransactions {

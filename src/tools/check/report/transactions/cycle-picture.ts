@@ -1,6 +1,6 @@
-import type { ExplainedEdge } from '../../../../core/checkers/transactions/index.js';
-import type { Painter } from '../../../../report/painter.js';
-import { cut, printable, widthOf } from '../../../../report/terminal/text.js';
+import type { ExplainedEdge } from '../../../../core/checkers/transactions/index.ts';
+import type { Painter } from '../../../../report/painter.ts';
+import { cut, printable, widthOf } from '../../../../report/terminal/text.ts';
 
 /** The maximum width of a key, in columns. */
 const LONGEST_KEY = 12;

@@ -1,6 +1,6 @@
-import type { Anomaly, ExplainedTransaction, Level } from '../../../../core/checkers/transactions/index.js';
-import type { Verdict } from '../../../../core/runner/result.js';
-import type { Painter } from '../../../../report/painter.js';
+import type { Anomaly, ExplainedTransaction, Level } from '../../../../core/checkers/transactions/index.ts';
+import type { Verdict } from '../../../../core/runner/result.ts';
+import type { Painter } from '../../../../report/painter.ts';
 import {
   flow,
   hang,
@@ -12,11 +12,11 @@ import {
   widthOf,
   withCommas,
   wrap,
-} from '../../../../report/terminal/text.js';
-import { paintOf } from '../../../../report/terminal/verdict.js';
-import { placeOf } from '../histories/diagram.js';
-import type { CheckedTransactions } from './checked-transactions.js';
-import { cyclePicture } from './cycle-picture.js';
+} from '../../../../report/terminal/text.ts';
+import { paintOf } from '../../../../report/terminal/verdict.ts';
+import { placeOf } from '../histories/diagram.ts';
+import type { CheckedTransactions } from './checked-transactions.ts';
+import { cyclePicture } from './cycle-picture.ts';
 
 export interface TransactionsReportOptions {
   readonly painter: Painter;

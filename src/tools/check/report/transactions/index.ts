@@ -1,3 +1,3 @@
-export type { CheckedTransactions } from './checked-transactions.js';
-export { transactionsReport } from './default-report.js';
-export { transactionsDocument } from './json-report.js';
+export type { CheckedTransactions } from './checked-transactions.ts';
+export { transactionsReport } from './default-report.ts';
+export { transactionsDocument } from './json-report.ts';

@@ -1,7 +1,7 @@
-import type { Anomaly, ExplainedTransaction } from '../../../../core/checkers/transactions/index.js';
-import { headDocument, type JsonObject } from '../../../../report/reporters/json-report.js';
-import { millisecondsOf } from '../histories/json-report.js';
-import type { CheckedTransactions } from './checked-transactions.js';
+import type { Anomaly, ExplainedTransaction } from '../../../../core/checkers/transactions/index.ts';
+import { headDocument, type JsonObject } from '../../../../report/reporters/json-report.ts';
+import { millisecondsOf } from '../histories/json-report.ts';
+import type { CheckedTransactions } from './checked-transactions.ts';
 
 /**
  * Builds the JSON report of `check` for transactions. Times are in milliseconds, or null if the history has no

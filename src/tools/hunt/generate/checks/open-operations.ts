@@ -1,8 +1,8 @@
 // The verdict retries each kind of operation whose last attempt has failed. The probe cannot direct its clients, so it
 // waits until they have repeated these operations.
-import type { OutageRule } from '../../../../core/metrics/availability/stalls.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import type { ClientOperation } from '../../../../core/workloads/history-recorder.js';
+import type { OutageRule } from '../../../../core/metrics/availability/stalls.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import type { ClientOperation } from '../../../../core/workloads/history-recorder.ts';
 
 /** With many keys, clients may never repeat an operation. This many answers in a row then show that all keys work. */
 const CONVINCING_ANSWERS = 50;

@@ -1,33 +1,33 @@
 // Selects the liveness properties of a generated scenario from those that apply to the system.
 
-import { allDecided } from '../../../../core/checkers/liveness/all-decided.js';
-import { converged } from '../../../../core/checkers/liveness/converged.js';
-import { membersChanged } from '../../../../core/checkers/liveness/members-changed.js';
-import { oneLeader } from '../../../../core/checkers/liveness/one-leader.js';
-import { progress } from '../../../../core/checkers/liveness/progress.js';
-import type { LivenessProperty } from '../../../../core/checkers/liveness/property.js';
-import { readsConverge } from '../../../../core/checkers/liveness/reads-converge.js';
-import { findLiveness, reportedLivenessOf } from '../../../../core/checkers/liveness/registry.js';
-import { isBuiltIn } from '../../../../core/checkers/property.js';
-import type { FaultEntry } from '../../../../core/faults/fault.js';
-import { faultOf } from '../../../../core/faults/traits.js';
-import { isolate } from '../../../../core/faults/verbs/cuts.js';
-import { equalJson } from '../../../../core/models/json.js';
-import type { Json } from '../../../../core/models/model.js';
-import { timeLimitsOf } from '../../../../core/runner/extra-time/time-limits.js';
-import { defaultOf } from '../../../../core/scenario/fields/leaf.js';
-import { DISK_FIELDS, LINK_FIELDS } from '../../../../core/scenario/fields/table.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { hasDeadline } from '../../../../core/scenario/sections/eventually.js';
-import { isEqual } from '../../../../core/sim/plain-data.js';
-import type { Distribution } from '../../../../core/sim/random/distribution.js';
-import type { BaseScenario } from '../base-scenario.js';
-import type { Draft } from '../endings.js';
-import { mustConvergeOnReads } from '../final-reads.js';
-import { type Profile, probedNodes } from '../profile.js';
-import { inUs } from '../random-options.js';
-import { changesMembers } from '../written-faults.js';
+import { allDecided } from '../../../../core/checkers/liveness/all-decided.ts';
+import { converged } from '../../../../core/checkers/liveness/converged.ts';
+import { membersChanged } from '../../../../core/checkers/liveness/members-changed.ts';
+import { oneLeader } from '../../../../core/checkers/liveness/one-leader.ts';
+import { progress } from '../../../../core/checkers/liveness/progress.ts';
+import type { LivenessProperty } from '../../../../core/checkers/liveness/property.ts';
+import { readsConverge } from '../../../../core/checkers/liveness/reads-converge.ts';
+import { findLiveness, reportedLivenessOf } from '../../../../core/checkers/liveness/registry.ts';
+import { isBuiltIn } from '../../../../core/checkers/property.ts';
+import type { FaultEntry } from '../../../../core/faults/fault.ts';
+import { faultOf } from '../../../../core/faults/traits.ts';
+import { isolate } from '../../../../core/faults/verbs/cuts.ts';
+import { equalJson } from '../../../../core/models/json.ts';
+import type { Json } from '../../../../core/models/model.ts';
+import { timeLimitsOf } from '../../../../core/runner/extra-time/time-limits.ts';
+import { defaultOf } from '../../../../core/scenario/fields/leaf.ts';
+import { DISK_FIELDS, LINK_FIELDS } from '../../../../core/scenario/fields/table.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { hasDeadline } from '../../../../core/scenario/sections/eventually.ts';
+import { isEqual } from '../../../../core/sim/plain-data.ts';
+import type { Distribution } from '../../../../core/sim/random/distribution.ts';
+import type { BaseScenario } from '../base-scenario.ts';
+import type { Draft } from '../endings.ts';
+import { mustConvergeOnReads } from '../final-reads.ts';
+import { type Profile, probedNodes } from '../profile.ts';
+import { inUs } from '../random-options.ts';
+import { changesMembers } from '../written-faults.ts';
 
 /**
  * A correct protocol is sometimes slow to recover, for example after repeated split votes. A stall is therefore

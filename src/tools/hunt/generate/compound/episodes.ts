@@ -1,10 +1,10 @@
 // An episode is a fault, and up to two more that overlap it. Each of those follows after a gap, or interrupts the
 // cluster's reaction. Durations are multiples of the protocol's timeout.
-import type { Document } from '../../../../core/scenario/index.js';
-import { WRITING_CYCLE } from '../client-patterns.js';
-import { countsTowardsLimit } from '../fault-entries.js';
-import type { Pattern, PatternContext } from '../pattern.js';
-import * as faults from './node-faults.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { WRITING_CYCLE } from '../client-patterns.ts';
+import { countsTowardsLimit } from '../fault-entries.ts';
+import type { Pattern, PatternContext } from '../pattern.ts';
+import * as faults from './node-faults.ts';
 
 type Weighted<Item> = readonly (readonly [item: Item, weight: number])[];
 

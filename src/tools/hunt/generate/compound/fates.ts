@@ -1,8 +1,8 @@
 // A fate is what happens to one type of message throughout a run: it is lost, late or duplicated, or a fault hits its
 // sender or its receiver. Durations are multiples of the protocol's timeout.
-import type { Document } from '../../../../core/scenario/index.js';
-import { messageTypes, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.js';
-import * as faults from './node-faults.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { messageTypes, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.ts';
+import * as faults from './node-faults.ts';
 
 type Fate = (context: PatternContext, type: string) => readonly Document[];
 

@@ -1,6 +1,6 @@
 // The faults from which compound scenarios are built. Durations are multiples of the protocol's timeout.
-import type { Document } from '../../../../core/scenario/index.js';
-import { type PatternContext, quickRestart } from '../pattern.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { type PatternContext, quickRestart } from '../pattern.ts';
 
 /** Returns the entries of one fault at one node, without their timing. */
 export type NodeFault = (context: PatternContext, node: string, lasts: string) => readonly Document[];

@@ -1,10 +1,10 @@
 // Decides which turns of a hunt draw from the grammar of compound faults.
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import type { BaseScenario } from '../base-scenario.js';
-import { decidesOnce, survives } from '../one-off-scenario.js';
-import type { Profile } from '../profile.js';
-import { hasCostlySeeds } from '../programs/cost.js';
-import { compound, compoundWhileIdle, type Strategy } from '../strategies/index.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import type { BaseScenario } from '../base-scenario.ts';
+import { decidesOnce, survives } from '../one-off-scenario.ts';
+import type { Profile } from '../profile.ts';
+import { hasCostlySeeds } from '../programs/cost.ts';
+import { compound, compoundWhileIdle, type Strategy } from '../strategies/index.ts';
 
 /** The first turns all follow the rotation, whose simple scenarios show a common mistake most clearly. */
 const OPENING = 10;

@@ -1,9 +1,9 @@
 // A seed of real servers takes CPU seconds. Its work is limited by counts, so that it is the same on every machine.
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Draws } from '../../../../core/sim/random/draws.js';
-import { faultOfEntry, isScripted } from '../fault-entries.js';
-import type { PatternContext } from '../pattern.js';
-import type { Profile } from '../profile.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Draws } from '../../../../core/sim/random/draws.ts';
+import { faultOfEntry, isScripted } from '../fault-entries.ts';
+import type { PatternContext } from '../pattern.ts';
+import type { Profile } from '../profile.ts';
 
 /** What the fault phase of one seed may spend. */
 export interface Budget {

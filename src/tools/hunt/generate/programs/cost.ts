@@ -1,13 +1,13 @@
 // A published library can cost as much as a real server. Its load is limited by the work that the probe counted.
 
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../../core/protocol/definition.js';
-import { COSTLY_WORK } from '../../../../core/runner/work.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import type { Microseconds } from '../../../../core/sim/message.js';
-import type { BaseScenario } from '../base-scenario.js';
-import type { Profile } from '../profile.js';
-import { perTime } from '../timing.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../../core/protocol/definition.ts';
+import { COSTLY_WORK } from '../../../../core/runner/work.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import type { Microseconds } from '../../../../core/sim/message.ts';
+import type { BaseScenario } from '../base-scenario.ts';
+import type { Profile } from '../profile.ts';
+import { perTime } from '../timing.ts';
 
 /** Nodes are costly if a virtual second takes this much work under the probe's load. */
 const COSTLY_SECOND_WORK = COSTLY_WORK / 10;

@@ -1,9 +1,9 @@
 // Tells the user what a hunt of programs cannot find.
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import type { Fact } from '../../../../core/runner/verdict/facts.js';
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import type { Profile } from '../profile.js';
-import { survivesDiskErrors } from './storage.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import type { Fact } from '../../../../core/runner/verdict/facts.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Profile } from '../profile.ts';
+import { survivesDiskErrors } from './storage.ts';
 
 /** Returns a note if a hunt of executables is about to run without a safety property or a test, and null otherwise. */
 export function uncheckedWarning(

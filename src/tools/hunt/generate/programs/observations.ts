@@ -1,8 +1,8 @@
-import type { Scenario } from '../../../../core/scenario/scenario.js';
-import { FILES, type FileRecord } from '../../../../core/sim/disk/file-record.js';
-import type { Listener } from '../../../../core/sim/listening/listener.js';
-import type { NodeId } from '../../../../core/sim/message.js';
-import { FileNames } from '../../crash-points/file-names.js';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { FILES, type FileRecord } from '../../../../core/sim/disk/file-record.ts';
+import type { Listener } from '../../../../core/sim/listening/listener.ts';
+import type { NodeId } from '../../../../core/sim/message.ts';
+import { FileNames } from '../../crash-points/file-names.ts';
 
 /** A database may have thousands of files, so only those that it changes most often are kept. */
 const MOST_FILES = 8;

@@ -1,8 +1,8 @@
 // The messages of real servers are opaque, so these strategies aim at the steps that the servers report.
 
-import type { Document } from '../../../../core/scenario/index.js';
-import { SNAPSHOT } from '../../../../programs/index.js';
-import type { BaseScenario } from '../base-scenario.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { SNAPSHOT } from '../../../../programs/index.ts';
+import type { BaseScenario } from '../base-scenario.ts';
 import {
   busyClients,
   type ClientPattern,
@@ -10,12 +10,12 @@ import {
   readingClients,
   slowClients,
   steadyClients,
-} from '../client-patterns.js';
-import { laggingNode, leaderChurn, shortLeadership } from '../fault-patterns.js';
-import { bridges } from '../network-patterns.js';
-import { outage, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.js';
-import type { Profile } from '../profile.js';
-import type { Strategy } from '../strategies/index.js';
+} from '../client-patterns.ts';
+import { laggingNode, leaderChurn, shortLeadership } from '../fault-patterns.ts';
+import { bridges } from '../network-patterns.ts';
+import { outage, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.ts';
+import type { Profile } from '../profile.ts';
+import type { Strategy } from '../strategies/index.ts';
 
 /** Later writes would repair a replica that is stuck. */
 const thenIdle: ClientPattern = (context) => ({ ...impatientClients(context), until: 'settle' });

@@ -1,11 +1,11 @@
 // Strategies that sample what `hunt --crash-points` tries systematically.
-import { FILE_EVENTS } from '../../../../core/faults/trigger-watch.js';
-import { disk } from '../../../../core/faults/verbs/disk.js';
-import type { ProtocolDefinition } from '../../../../core/protocol/definition.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import { heavyClients } from '../client-patterns.js';
-import { type Pattern, percent, quickRestart } from '../pattern.js';
-import type { Strategy } from '../strategies/index.js';
+import { FILE_EVENTS } from '../../../../core/faults/trigger-watch.ts';
+import { disk } from '../../../../core/faults/verbs/disk.ts';
+import type { ProtocolDefinition } from '../../../../core/protocol/definition.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { heavyClients } from '../client-patterns.ts';
+import { type Pattern, percent, quickRestart } from '../pattern.ts';
+import type { Strategy } from '../strategies/index.ts';
 
 const LONGEST_ERROR_US = 1_000_000;
 

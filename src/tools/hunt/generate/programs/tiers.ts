@@ -1,9 +1,9 @@
 // The other strategies aim at the replicas of one role. These aim at every role of an application, and at the links
 // between its roles.
-import type { Document } from '../../../../core/scenario/index.js';
-import { persistentClients } from '../client-patterns.js';
-import { outage, type Pattern, percent, quickRestart } from '../pattern.js';
-import { mostlySlow, type Strategy } from '../strategies/strategy.js';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { persistentClients } from '../client-patterns.ts';
+import { outage, type Pattern, percent, quickRestart } from '../pattern.ts';
+import { mostlySlow, type Strategy } from '../strategies/strategy.ts';
 
 /** Blocking only one direction loses the response to a request that has taken effect. */
 const faultyLink: Pattern = ({ draws, time, profile }) => {

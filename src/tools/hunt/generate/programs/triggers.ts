@@ -1,9 +1,9 @@
 // A fault that never takes effect wastes a seed. These rules fit generated faults to the programs that the probe saw.
-import type { ProtocolDefinition } from '../../../../core/protocol/definition.js';
-import type { Document } from '../../../../core/scenario/index.js';
-import { faultOfEntry, isTolerated } from '../fault-entries.js';
-import { outageLength, type PatternContext } from '../pattern.js';
-import type { Profile } from '../profile.js';
+import type { ProtocolDefinition } from '../../../../core/protocol/definition.ts';
+import type { Document } from '../../../../core/scenario/index.ts';
+import { faultOfEntry, isTolerated } from '../fault-entries.ts';
+import { outageLength, type PatternContext } from '../pattern.ts';
+import type { Profile } from '../profile.ts';
 
 /** A plugin declares every role and every kind of storage that any of its programs might use. */
 export function asObserved(protocol: ProtocolDefinition, { programs, writes, hasLeader }: Profile): ProtocolDefinition {

@@ -1,11 +1,11 @@
-import type { BaseScenario } from '../base-scenario.js';
-import type { Profile } from '../profile.js';
-import { fileChanges, type Strategy } from '../strategies/index.js';
-import { inserted } from '../strategies/rotation.js';
-import type { ProgramProfile } from './observations.js';
-import { reportedStrategies } from './reported.js';
-import { diskErrors, fileOperations, survivesDiskErrors } from './storage.js';
-import { tierStrategies } from './tiers.js';
+import type { BaseScenario } from '../base-scenario.ts';
+import type { Profile } from '../profile.ts';
+import { fileChanges, type Strategy } from '../strategies/index.ts';
+import { inserted } from '../strategies/rotation.ts';
+import type { ProgramProfile } from './observations.ts';
+import { reportedStrategies } from './reported.ts';
+import { diskErrors, fileOperations, survivesDiskErrors } from './storage.ts';
+import { tierStrategies } from './tiers.ts';
 
 /** One in this many scenarios is of the named kind. Replicas mask most mistakes in the storage of one server. */
 const PERIODS = { storageAlone: 3, storage: 7, tiers: 2, reported: 2 };

@@ -1,8 +1,8 @@
-import { contendingClients, periodicWriters, roamingClients, slowClients, steadyClients } from '../client-patterns.js';
-import { episodesUnderLoad, episodesWhileIdle } from '../compound/episodes.js';
-import * as fates from '../compound/fates.js';
-import { byzantineNodes } from '../fault-patterns.js';
-import type { Strategy } from './strategy.js';
+import { contendingClients, periodicWriters, roamingClients, slowClients, steadyClients } from '../client-patterns.ts';
+import { episodesUnderLoad, episodesWhileIdle } from '../compound/episodes.ts';
+import * as fates from '../compound/fates.ts';
+import { byzantineNodes } from '../fault-patterns.ts';
+import type { Strategy } from './strategy.ts';
 
 // These strategies aim at no particular bug. They draw from one grammar: a series of episodes, in which several faults
 // overlap, and a fate for some types of message. A scenario has only a few rules, so that the cluster still makes progress.

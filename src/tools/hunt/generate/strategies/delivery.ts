@@ -1,8 +1,8 @@
-import { busyClients, readingClients, scatteredClients, slowClients, steadyClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import * as network from '../network-patterns.js';
-import * as operator from '../operator-patterns.js';
-import type { Strategy } from './strategy.js';
+import { busyClients, readingClients, scatteredClients, slowClients, steadyClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import * as network from '../network-patterns.ts';
+import * as operator from '../operator-patterns.ts';
+import type { Strategy } from './strategy.ts';
 
 // Strategies that lose, delay and reorder messages.
 

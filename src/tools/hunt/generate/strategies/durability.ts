@@ -1,7 +1,7 @@
-import { heavyClients, scatteredClients, slowClients, steadyClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import * as network from '../network-patterns.js';
-import { mostlySlow, occasional, type Strategy } from './strategy.js';
+import { heavyClients, scatteredClients, slowClients, steadyClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import * as network from '../network-patterns.ts';
+import { mostlySlow, occasional, type Strategy } from './strategy.ts';
 
 // Strategies that test what nodes remember after a crash.
 

@@ -1,9 +1,9 @@
-export * from './compound.js';
-export * from './delivery.js';
-export * from './durability.js';
-export * from './leadership.js';
-export * from './membership.js';
-export * from './progress.js';
-export type { Strategy } from './strategy.js';
-export * from './unequal-replicas.js';
-export * from './workload.js';
+export * from './compound.ts';
+export * from './delivery.ts';
+export * from './durability.ts';
+export * from './leadership.ts';
+export * from './membership.ts';
+export * from './progress.ts';
+export type { Strategy } from './strategy.ts';
+export * from './unequal-replicas.ts';
+export * from './workload.ts';

@@ -1,8 +1,8 @@
-import { steadyClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import * as network from '../network-patterns.js';
-import * as operator from '../operator-patterns.js';
-import { mostlySlow, type Strategy } from './strategy.js';
+import { steadyClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import * as network from '../network-patterns.ts';
+import * as operator from '../operator-patterns.ts';
+import { mostlySlow, type Strategy } from './strategy.ts';
 
 // Strategies that change the members of the cluster.
 

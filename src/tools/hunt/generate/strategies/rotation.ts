@@ -1,12 +1,12 @@
 // The kinds of scenario take turns, so that even a short hunt tries all of them. The first kind is the cheapest to run.
 
-import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.js';
-import type { ProtocolDefinition } from '../../../../core/protocol/definition.js';
-import type { Draws } from '../../../../core/sim/random/draws.js';
-import { isAsynchronousByzantine } from '../fault-entries.js';
-import { survives } from '../one-off-scenario.js';
-import type { Profile } from '../profile.js';
-import * as strategies from './index.js';
+import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
+import type { ProtocolDefinition } from '../../../../core/protocol/definition.ts';
+import type { Draws } from '../../../../core/sim/random/draws.ts';
+import { isAsynchronousByzantine } from '../fault-entries.ts';
+import { survives } from '../one-off-scenario.ts';
+import type { Profile } from '../profile.ts';
+import * as strategies from './index.ts';
 
 const TURNS_PER_ROUND = 4;
 /** Each row is one round. Null stands for a scenario with one-off faults. */

@@ -1,8 +1,8 @@
-import { busyClients, type ClientPattern, readingClients, slowClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import * as network from '../network-patterns.js';
-import * as operator from '../operator-patterns.js';
-import type { Pattern } from '../pattern.js';
+import { busyClients, type ClientPattern, readingClients, slowClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import * as network from '../network-patterns.ts';
+import * as operator from '../operator-patterns.ts';
+import type { Pattern } from '../pattern.ts';
 
 /** A kind of scenario with recurring faults. */
 export interface Strategy {

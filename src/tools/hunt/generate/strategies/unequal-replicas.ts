@@ -1,6 +1,6 @@
-import { constantClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import type { Strategy } from './strategy.js';
+import { constantClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import type { Strategy } from './strategy.ts';
 
 // Under steady load, a replica that is farther away or has a slower disk is always a few writes behind the others.
 

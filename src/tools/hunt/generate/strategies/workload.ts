@@ -1,7 +1,7 @@
-import { burstyClients, contendingClients, mostlyReadingClients } from '../client-patterns.js';
-import * as patterns from '../fault-patterns.js';
-import * as network from '../network-patterns.js';
-import type { Strategy } from './strategy.js';
+import { burstyClients, contendingClients, mostlyReadingClients } from '../client-patterns.ts';
+import * as patterns from '../fault-patterns.ts';
+import * as network from '../network-patterns.ts';
+import type { Strategy } from './strategy.ts';
 
 // Strategies for bugs that a steady workload hides, because the next write repairs the state or reveals the new leader.
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { appliedIsCommitted } from '../../../../../src/protocols/commit/shared/properties/applied-is-committed.js';
-import { lockedUntilDecided } from '../../../../../src/protocols/commit/shared/properties/locked-until-decided.js';
-import { preparedIsDurable } from '../../../../../src/protocols/commit/shared/properties/prepared-is-durable.js';
-import { serializable } from '../../../../../src/protocols/commit/shared/properties/serializable.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { CLIENT, Story } from './story.js';
+import { appliedIsCommitted } from '../../../../../src/protocols/commit/shared/properties/applied-is-committed.ts';
+import { lockedUntilDecided } from '../../../../../src/protocols/commit/shared/properties/locked-until-decided.ts';
+import { preparedIsDurable } from '../../../../../src/protocols/commit/shared/properties/prepared-is-durable.ts';
+import { serializable } from '../../../../../src/protocols/commit/shared/properties/serializable.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { CLIENT, Story } from './story.ts';
 
 describe('prepared-is-durable', () => {
   const recorded = (record: string, durable: boolean, transaction = 't') => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { commitProperties } from '../../../../../src/programs/shared/observations/commit.js';
-import { abortValidity } from '../../../../../src/protocols/commit/shared/properties/abort-validity.js';
-import { agreement } from '../../../../../src/protocols/commit/shared/properties/agreement.js';
-import { commitValidity } from '../../../../../src/protocols/commit/shared/properties/commit-validity.js';
-import { stability } from '../../../../../src/protocols/commit/shared/properties/stability.js';
-import { noneUncertain } from '../../../../../src/protocols/commit/three-phase-commit/none-uncertain.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { CLIENT, Story } from './story.js';
+import { commitProperties } from '../../../../../src/programs/shared/observations/commit.ts';
+import { abortValidity } from '../../../../../src/protocols/commit/shared/properties/abort-validity.ts';
+import { agreement } from '../../../../../src/protocols/commit/shared/properties/agreement.ts';
+import { commitValidity } from '../../../../../src/protocols/commit/shared/properties/commit-validity.ts';
+import { stability } from '../../../../../src/protocols/commit/shared/properties/stability.ts';
+import { noneUncertain } from '../../../../../src/protocols/commit/three-phase-commit/none-uncertain.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { CLIENT, Story } from './story.ts';
 
 describe('ac1-agreement', () => {
   const story = () => new Story(agreement).begin();

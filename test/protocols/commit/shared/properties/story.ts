@@ -1,5 +1,5 @@
-import type { PropertyDefinition } from '../../../../../src/core/checkers/property.js';
-import { FakeWorld, id, Trial } from '../../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../../src/core/checkers/property.ts';
+import { FakeWorld, id, Trial } from '../../../../core/checkers/fake-world.ts';
 
 export const CLIENT = 4;
 

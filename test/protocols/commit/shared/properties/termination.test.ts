@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { LivenessContext } from '../../../../../src/core/checkers/liveness/property.js';
+import type { LivenessContext } from '../../../../../src/core/checkers/liveness/property.ts';
 import {
   blockingTermination,
   nonBlockingTermination,
   Termination,
-} from '../../../../../src/protocols/commit/shared/properties/termination.js';
-import { FakeWorld, id } from '../../../../core/checkers/fake-world.js';
-import { CLIENT } from './story.js';
+} from '../../../../../src/protocols/commit/shared/properties/termination.ts';
+import { FakeWorld, id } from '../../../../core/checkers/fake-world.ts';
+import { CLIENT } from './story.ts';
 
 describe('ac5-termination', () => {
   const WINDOW = { id: 1, fromUs: 1_000_000, toUs: 3_000_000 };

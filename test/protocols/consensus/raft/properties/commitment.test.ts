@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { committedIsDurable } from '../../../../../src/protocols/consensus/raft/properties/committed-is-durable.js';
-import { leaderCompleteness } from '../../../../../src/protocols/consensus/raft/properties/leader-completeness.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { entry, membersFrom, Servers } from './servers.js';
+import { committedIsDurable } from '../../../../../src/protocols/consensus/raft/properties/committed-is-durable.ts';
+import { leaderCompleteness } from '../../../../../src/protocols/consensus/raft/properties/leader-completeness.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { entry, membersFrom, Servers } from './servers.ts';
 
 describe('committed-is-durable (sections 5.3 and 5.4.2)', () => {
   it('holds if a quorum persisted the entry in its term', () => {

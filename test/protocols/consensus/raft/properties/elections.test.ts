@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { electionSafety } from '../../../../../src/core/checkers/election-safety.js';
-import { electedByMajority } from '../../../../../src/protocols/consensus/raft/properties/elected-by-majority.js';
-import { leaseExclusive } from '../../../../../src/protocols/consensus/raft/properties/lease-exclusive.js';
-import { voteDurability } from '../../../../../src/protocols/consensus/raft/properties/vote-durability.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { entry, membersFrom, Servers } from './servers.js';
+import { electionSafety } from '../../../../../src/core/checkers/election-safety.ts';
+import { electedByMajority } from '../../../../../src/protocols/consensus/raft/properties/elected-by-majority.ts';
+import { leaseExclusive } from '../../../../../src/protocols/consensus/raft/properties/lease-exclusive.ts';
+import { voteDurability } from '../../../../../src/protocols/consensus/raft/properties/vote-durability.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { entry, membersFrom, Servers } from './servers.ts';
 
 describe('election-safety (Figure 3)', () => {
   it('is violated by two leaders in one term, and names the server that voted for both', () => {

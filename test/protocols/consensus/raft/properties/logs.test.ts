@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { leaderAppendOnly } from '../../../../../src/protocols/consensus/raft/properties/leader-append-only.js';
-import { logMatching } from '../../../../../src/protocols/consensus/raft/properties/log-matching.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { entry, ofTerms, Servers } from './servers.js';
+import { leaderAppendOnly } from '../../../../../src/protocols/consensus/raft/properties/leader-append-only.ts';
+import { logMatching } from '../../../../../src/protocols/consensus/raft/properties/log-matching.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { entry, ofTerms, Servers } from './servers.ts';
 
 describe('leader-append-only (Figure 3)', () => {
   it('is violated by a leader that truncates its log', () => {

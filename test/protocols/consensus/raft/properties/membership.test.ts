@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { latestConfiguration } from '../../../../../src/protocols/consensus/raft/properties/latest-configuration.js';
-import { oneChangeAtATime } from '../../../../../src/protocols/consensus/raft/properties/one-change-at-a-time.js';
-import { id } from '../../../../core/checkers/fake-world.js';
-import { entry, membersFrom, Servers } from './servers.js';
+import { latestConfiguration } from '../../../../../src/protocols/consensus/raft/properties/latest-configuration.ts';
+import { oneChangeAtATime } from '../../../../../src/protocols/consensus/raft/properties/one-change-at-a-time.ts';
+import { id } from '../../../../core/checkers/fake-world.ts';
+import { entry, membersFrom, Servers } from './servers.ts';
 
 describe('latest-configuration (thesis, section 4.1)', () => {
   const takes = (...members: readonly number[]) => {

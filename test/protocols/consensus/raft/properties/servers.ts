@@ -1,6 +1,6 @@
-import type { PropertyDefinition } from '../../../../../src/core/checkers/property.js';
-import type { Entry } from '../../../../../src/protocols/consensus/raft/messages.js';
-import { FakeWorld, id, Trial } from '../../../../core/checkers/fake-world.js';
+import type { PropertyDefinition } from '../../../../../src/core/checkers/property.ts';
+import type { Entry } from '../../../../../src/protocols/consensus/raft/messages.ts';
+import { FakeWorld, id, Trial } from '../../../../core/checkers/fake-world.ts';
 
 export const entry = (term: number, sequence = 0): Entry => ({
   term,

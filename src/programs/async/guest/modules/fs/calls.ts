@@ -1,14 +1,14 @@
 // The operations of `node:fs`. Each takes effect at once; fs.ts derives the callback and promise forms from them.
 import { posix } from 'node:path';
-import type { OpenMode } from '../../../../os/fs/open-file.js';
-import type { Sync } from '../../../../os/fs/storage.js';
-import { codedError, invalidType } from '../errors.js';
-import { bufferOf, system } from '../support.js';
-import { checkObject, checkOptions, integer, invalidValue, ofType, outOfRange } from '../validate.js';
-import { Dir } from './dir.js';
-import { exists, masked, metadataCalls, READ, requireAccess, setPermissions, stat, WRITE } from './metadata.js';
-import { Dirent } from './stats.js';
-import { asSystemCall, bytesOf, call, type Options, optionsOf, type Path, textOf } from './system-call.js';
+import type { OpenMode } from '../../../../os/fs/open-file.ts';
+import type { Sync } from '../../../../os/fs/storage.ts';
+import { codedError, invalidType } from '../errors.ts';
+import { bufferOf, system } from '../support.ts';
+import { checkObject, checkOptions, integer, invalidValue, ofType, outOfRange } from '../validate.ts';
+import { Dir } from './dir.ts';
+import { exists, masked, metadataCalls, READ, requireAccess, setPermissions, stat, WRITE } from './metadata.ts';
+import { Dirent } from './stats.ts';
+import { asSystemCall, bytesOf, call, type Options, optionsOf, type Path, textOf } from './system-call.ts';
 
 /** A path, a descriptor or a FileHandle. */
 type File = Path | number | { readonly fd: number };

@@ -1,6 +1,6 @@
-import { codedError } from '../errors.js';
-import { ofType } from '../validate.js';
-import type { Dirent } from './stats.js';
+import { codedError } from '../errors.ts';
+import { ofType } from '../validate.ts';
+import type { Dirent } from './stats.ts';
 
 type Done<Result> = (error: unknown, result?: Result) => void;
 

@@ -1,8 +1,8 @@
 // Converts an operation to the three forms in which Node offers it. They differ in how they wait for a sync.
-import { abortError, invalidType } from '../errors.js';
-import { popCallback, system } from '../support.js';
-import { calls, syncs } from './calls.js';
-import { absolutePath, bytesOf, type Options, optionsOf, textOf } from './system-call.js';
+import { abortError, invalidType } from '../errors.ts';
+import { popCallback, system } from '../support.ts';
+import { calls, syncs } from './calls.ts';
+import { absolutePath, bytesOf, type Options, optionsOf, textOf } from './system-call.ts';
 
 type Operation = (...args: never[]) => unknown;
 type Done = (error: unknown, ...results: unknown[]) => void;

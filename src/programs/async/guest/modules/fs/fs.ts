@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
-import { onDemand, popCallback, system } from '../support.js';
-import { INT32_MAX, integer, ofType } from '../validate.js';
-import { calls } from './calls.js';
-import { Dir } from './dir.js';
-import { promised, synchronous, withCallback } from './forms.js';
-import { exists } from './metadata.js';
-import { Dirent, Stats } from './stats.js';
-import { absolutePath, bytesOf, type Options, optionsOf, type Path } from './system-call.js';
+import { onDemand, popCallback, system } from '../support.ts';
+import { INT32_MAX, integer, ofType } from '../validate.ts';
+import { calls } from './calls.ts';
+import { Dir } from './dir.ts';
+import { promised, synchronous, withCallback } from './forms.ts';
+import { exists } from './metadata.ts';
+import { Dirent, Stats } from './stats.ts';
+import { absolutePath, bytesOf, type Options, optionsOf, type Path } from './system-call.ts';
 
 const PROMISIFY = Symbol.for('nodejs.util.promisify.custom');
 const READ_BYTES = 16_384;
@@ -15,7 +15,7 @@ const WHOLE_TREE = { recursive: true, force: true };
 type Members = Record<string, (...args: unknown[]) => unknown>;
 
 /** Streams are loaded on first use, because many programs only read a file or two. */
-const streams = (): typeof import('./streams.js') => require('./streams.js');
+const streams = (): typeof import('./streams.ts') => require('./streams.js');
 
 /** `read` may be called without a buffer, or with the buffer among its options. */
 function readArguments(args: readonly unknown[]): readonly unknown[] {

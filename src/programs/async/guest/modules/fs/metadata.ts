@@ -1,10 +1,10 @@
 // The operations on permissions, owners and times. Every file belongs to the process's user, who is not root.
-import type { Attributes, NodeFiles } from '../../../node-files.js';
-import { invalidType } from '../errors.js';
-import { system } from '../support.js';
-import { integer, invalidValue, UINT32_MAX } from '../validate.js';
-import { EPOCH_MS, Stats, USER_ID } from './stats.js';
-import { call, type Options, optionsOf, type Path } from './system-call.js';
+import type { Attributes, NodeFiles } from '../../../node-files.ts';
+import { invalidType } from '../errors.ts';
+import { system } from '../support.ts';
+import { integer, invalidValue, UINT32_MAX } from '../validate.ts';
+import { EPOCH_MS, Stats, USER_ID } from './stats.ts';
+import { call, type Options, optionsOf, type Path } from './system-call.ts';
 
 export const [READ, WRITE] = [4, 2];
 

@@ -1,5 +1,5 @@
-import type { FileInfo } from '../../../node-files.js';
-import { system } from '../support.js';
+import type { FileInfo } from '../../../node-files.ts';
+import { system } from '../support.ts';
 
 export const USER_ID = 1000;
 /** The start of virtual time, which is also the time of files that the node has not changed. */

@@ -1,11 +1,11 @@
 // As in Node, these constructors are plain functions, because graceful-fs applies them to its own objects.
 import { Readable, Writable } from 'node:stream';
-import type { Callback } from '../errors.js';
-import { system } from '../support.js';
-import { integer, outOfRange } from '../validate.js';
-import { calls, writeAll } from './calls.js';
-import { withCallback } from './forms.js';
-import { type Path, textOf } from './system-call.js';
+import type { Callback } from '../errors.ts';
+import { system } from '../support.ts';
+import { integer, outOfRange } from '../validate.ts';
+import { calls, writeAll } from './calls.ts';
+import { withCallback } from './forms.ts';
+import { type Path, textOf } from './system-call.ts';
 
 const CHUNK_BYTES = 65_536;
 

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import type { NodeFiles } from '../../../node-files.js';
-import { abortError, codedError, describeCode, invalidType, systemError } from '../errors.js';
-import { bufferOf, system } from '../support.js';
-import { checkSignal, invalidValue } from '../validate.js';
+import type { NodeFiles } from '../../../node-files.ts';
+import { abortError, codedError, describeCode, invalidType, systemError } from '../errors.ts';
+import { bufferOf, system } from '../support.ts';
+import { checkSignal, invalidValue } from '../validate.ts';
 
 export type Path = string | Buffer | URL;
 

@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
-import { connect, type Options, type Socket } from '../net/socket.js';
-import { listenTo, system } from '../support.js';
-import { invalidValue, ofType, outOfRange } from '../validate.js';
-import type { ClientRequest } from './client.js';
+import { connect, type Options, type Socket } from '../net/socket.ts';
+import { listenTo, system } from '../support.ts';
+import { invalidValue, ofType, outOfRange } from '../validate.ts';
+import type { ClientRequest } from './client.ts';
 
 export interface AgentOptions extends Options {
   readonly keepAliveMsecs?: number;

@@ -1,12 +1,12 @@
 // HTTP/1.1 on simulated sockets. Node's own implementation needs its C++ parser, and would tie runs to its version.
-import { HttpLabeller } from '../../../../os/net/http-labels.js';
-import { labelling } from '../net/socket.js';
-import { callable } from '../support.js';
-import { Agent } from './agent.js';
-import { ClientRequest } from './client.js';
-import { IncomingMessage } from './incoming.js';
-import { OutgoingMessage, validateHeaderName, validateHeaderValue } from './outgoing.js';
-import { Server, ServerResponse } from './server.js';
+import { HttpLabeller } from '../../../../os/net/http-labels.ts';
+import { labelling } from '../net/socket.ts';
+import { callable } from '../support.ts';
+import { Agent } from './agent.ts';
+import { ClientRequest } from './client.ts';
+import { IncomingMessage } from './incoming.ts';
+import { OutgoingMessage, validateHeaderName, validateHeaderValue } from './outgoing.ts';
+import { Server, ServerResponse } from './server.ts';
 
 labelling.create = () => new HttpLabeller();
 

@@ -1,11 +1,11 @@
 // HTTPS is HTTP over the plain-text sockets of `node:tls`.
 import 'node:http';
-import type { Options, Socket } from '../net/socket.js';
-import { connect, secured } from '../net/tls.js';
-import { callable, popCallback, system } from '../support.js';
-import { Agent as HttpAgent } from './agent.js';
-import { ClientRequest } from './client.js';
-import { Server as HttpServer } from './server.js';
+import type { Options, Socket } from '../net/socket.ts';
+import { connect, secured } from '../net/tls.ts';
+import { callable, popCallback, system } from '../support.ts';
+import { Agent as HttpAgent } from './agent.ts';
+import { ClientRequest } from './client.ts';
+import { Server as HttpServer } from './server.ts';
 
 class Agent extends HttpAgent {
   override defaultPort = this.options.defaultPort || 443;

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
-import type { Callback } from '../errors.js';
-import type { Socket } from '../net/socket.js';
+import type { Callback } from '../errors.ts';
+import type { Socket } from '../net/socket.ts';
 
 type Fields = Record<string, string | string[] | undefined>;
 

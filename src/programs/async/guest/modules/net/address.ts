@@ -1,6 +1,6 @@
-import { ANY_IP } from '../../../../os/net/names.js';
-import { describeCode, systemError } from '../errors.js';
-import { system } from '../support.js';
+import { ANY_IP } from '../../../../os/net/names.ts';
+import { describeCode, systemError } from '../errors.ts';
+import { system } from '../support.ts';
 
 /** Returns the address that a host name stands for when a socket is bound to it, or null if the name is unknown. */
 export function boundIp(host: string | undefined): number | null {

@@ -1,11 +1,11 @@
 import type { BindOptions, SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
-import { type Address, ANY_IP, dotted, isLoopbackIp, LOOPBACK_IP } from '../../../../os/net/names.js';
-import type { Binding } from '../../../../os/net/ports.js';
-import { MAX_DATAGRAM_BYTES } from '../../../../os/net/segment.js';
-import { codedError, destroyOnAbort, systemError } from '../errors.js';
-import { bufferOf, type Data, system } from '../support.js';
-import { bindError, boundIp } from './address.js';
+import { type Address, ANY_IP, dotted, isLoopbackIp, LOOPBACK_IP } from '../../../../os/net/names.ts';
+import type { Binding } from '../../../../os/net/ports.ts';
+import { MAX_DATAGRAM_BYTES } from '../../../../os/net/segment.ts';
+import { codedError, destroyOnAbort, systemError } from '../errors.ts';
+import { bufferOf, type Data, system } from '../support.ts';
+import { bindError, boundIp } from './address.ts';
 
 const { net } = system;
 

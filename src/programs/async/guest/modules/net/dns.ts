@@ -1,9 +1,9 @@
 // Each node's name has one IPv4 address and no other record.
-import { addressOf, isLoopback, LOOPBACK_ADDRESS } from '../../../../os/net/names.js';
-import { systemError } from '../errors.js';
-import { popCallback, setting, system } from '../support.js';
-import net from './net.js';
-import { notFound } from './socket.js';
+import { addressOf, isLoopback, LOOPBACK_ADDRESS } from '../../../../os/net/names.ts';
+import { systemError } from '../errors.ts';
+import { popCallback, setting, system } from '../support.ts';
+import net from './net.ts';
+import { notFound } from './socket.ts';
 
 type Options = { readonly all?: boolean; readonly family?: number | string; readonly ttl?: boolean };
 

@@ -1,6 +1,6 @@
-import { callable, setting } from '../support.js';
-import { Server } from './server.js';
-import { connect, Socket } from './socket.js';
+import { callable, setting } from '../support.ts';
+import { Server } from './server.ts';
+import { connect, Socket } from './socket.ts';
 
 const isIPv4 = (text: string) => /^((25[0-5]|(2[0-4]|1\d|[1-9]|)\d)(\.(?!$)|$)){4}$/.test(text);
 const isIPv6 = (text: string) => {

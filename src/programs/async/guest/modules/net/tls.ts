@@ -1,7 +1,7 @@
 // TLS is plain text. There is no handshake, and certificates are neither read nor verified.
-import { popCallback, system } from '../support.js';
-import { Server as TcpServer } from './server.js';
-import { connect as connectTcp, parseAddress, Socket } from './socket.js';
+import { popCallback, system } from '../support.ts';
+import { Server as TcpServer } from './server.ts';
+import { connect as connectTcp, parseAddress, Socket } from './socket.ts';
 
 /** Gives a socket the members of a TLS socket that has verified its peer. */
 export function secured(socket: Socket): Socket {

@@ -1,7 +1,7 @@
-import type { AsyncNode } from '../../api.js';
-import { system } from '../support.js';
-import { checkInput, checkResponses, refuse } from './limits.js';
-import { frame, outcomesIn, query, readable, split, type WireMessage } from './wire.js';
+import type { AsyncNode } from '../../api.ts';
+import { system } from '../support.ts';
+import { checkInput, checkResponses, refuse } from './limits.ts';
+import { frame, outcomesIn, query, readable, split, type WireMessage } from './wire.ts';
 
 const LOG = 'postgres';
 

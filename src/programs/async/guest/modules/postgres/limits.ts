@@ -1,9 +1,9 @@
 // All connections share the engine's one session. These checks end the run where that would make a difference. They
 // read the engine's responses and catalogues, because the text of a statement does not show what it does.
-import { SESSION_NOTICE } from '../../../postgres-options.js';
-import { system } from '../support.js';
-import type { Engine } from './engine.js';
-import { fieldIn, query, type WireMessage } from './wire.js';
+import { SESSION_NOTICE } from '../../../postgres-options.ts';
+import { system } from '../support.ts';
+import type { Engine } from './engine.ts';
+import { fieldIn, query, type WireMessage } from './wire.ts';
 
 const COMMANDS = new RegExp(
   '^(SELECT|INSERT|UPDATE|DELETE|MERGE|BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SHOW|SET|RESET|CREATE|DROP|DO|CALL|' +

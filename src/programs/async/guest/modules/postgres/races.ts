@@ -1,7 +1,7 @@
 // Finds the single statements that could race in a real PostgreSQL. The evidence is the plans that the engine makes,
 // because they include the queries inside functions and triggers.
-import type { Engine } from './engine.js';
-import { fieldIn, query, type WireMessage } from './wire.js';
+import type { Engine } from './engine.ts';
+import { fieldIn, query, type WireMessage } from './wire.ts';
 
 /** A table in the range table of a plan, and the lock on it. The kind `c` is the row `excluded` of ON CONFLICT. */
 const TABLE = /:relid (\d+) (?::inh \w+ )?:relkind [^c] :rellockmode (\d)/g;

@@ -1,15 +1,15 @@
 // A PostgreSQL server as a node. The engine has one session, which the connections use one transaction at a time.
 
-import { ROLLBACK_ON_CLOSE } from '../../../../../core/base/text/log-lines.js';
-import type { Labeller } from '../../../../os/net/tcp-interfaces.js';
-import type { PostgresOptions } from '../../../postgres-options.js';
-import type { AsyncNode } from '../../api.js';
-import { Server } from '../net/server.js';
-import { Socket } from '../net/socket.js';
-import { system } from '../support.js';
-import { Engine, isIdle } from './engine.js';
-import { checkHandover, checkResponses, guardedFunctionIn, NATIVE_POSTGRES, refuse, settingsOf } from './limits.js';
-import { RaceWatch } from './races.js';
+import { ROLLBACK_ON_CLOSE } from '../../../../../core/base/text/log-lines.ts';
+import type { Labeller } from '../../../../os/net/tcp-interfaces.ts';
+import type { PostgresOptions } from '../../../postgres-options.ts';
+import type { AsyncNode } from '../../api.ts';
+import { Server } from '../net/server.ts';
+import { Socket } from '../net/socket.ts';
+import { system } from '../support.ts';
+import { Engine, isIdle } from './engine.ts';
+import { checkHandover, checkResponses, guardedFunctionIn, NATIVE_POSTGRES, refuse, settingsOf } from './limits.ts';
+import { RaceWatch } from './races.ts';
 import {
   bindingIn,
   frame,
@@ -20,7 +20,7 @@ import {
   statementIn,
   type WireMessage,
   withStatementPrefix,
-} from './wire.js';
+} from './wire.ts';
 
 const PROTOCOL_3 = 3 << 16;
 const CANCEL_REQUEST = 80_877_102;

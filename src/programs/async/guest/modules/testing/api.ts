@@ -1,4 +1,4 @@
-import type { AsyncNode } from '../../api.js';
+import type { AsyncNode } from '../../api.ts';
 
 /** The role of the node that runs the body of a test. */
 export const TEST_ROLE = 'test';

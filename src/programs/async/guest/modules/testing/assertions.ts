@@ -1,5 +1,5 @@
 // Adapts Chai, to which Vitest has added its matchers, to a simulation. No test of Vitest is running there.
-import { system } from '../support.js';
+import { system } from '../support.ts';
 
 type Action = (...args: unknown[]) => unknown;
 
