@@ -2,11 +2,11 @@
 // prints JSON, and `--against COMMIT` interleaves this build with that of another commit. The figures are for
 // comparisons on one machine, and no test depends on them.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildOf } from './build-of.js';
-import { bundleModule, root } from './library.js';
+import { root } from './root.js';
 
 const all = readdirSync(join(root, 'bench'))
   .filter((name) => name.endsWith('.ts'))
@@ -49,19 +49,10 @@ try {
 // Use the same young generation size as the workers.
 const engine = ['--expose-gc', '--max-semi-space-size=32'];
 
-// The directory is inside the repository so that unbundled packages resolve.
-const directory = mkdtempSync(join(root, 'node_modules', '.bench-'));
-// Ctrl-C ends the running benchmark. This script then cleans up and exits.
-process.on('SIGINT', () => {});
-try {
-  for (const [name, ...args] of chosen) {
-    const outfile = join(directory, `${basename(name)}.mjs`);
-    await bundleModule(join(root, 'bench', `${name}.ts`), outfile);
-    if (!args.includes('--json')) console.log(`\n${basename(name)}`);
-    const answer = spawnSync(process.execPath, [...engine, outfile, ...args], { cwd: root, stdio: 'inherit' });
-    if (answer.status !== 0) process.exitCode = 1;
-    if (answer.signal !== null) break;
-  }
-} finally {
-  rmSync(directory, { recursive: true, force: true });
+for (const [name, ...args] of chosen) {
+  if (!args.includes('--json')) console.log(`\n${basename(name)}`);
+  const file = join(root, 'bench', `${name}.ts`);
+  const answer = spawnSync(process.execPath, [...engine, file, ...args], { cwd: root, stdio: 'inherit' });
+  if (answer.status !== 0) process.exitCode = 1;
+  if (answer.signal !== null) break;
 }

@@ -3,12 +3,11 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { licencesOf } from './build-page.js';
 import { withCompiledImports } from './compiled-imports.js';
+import { root } from './root.js';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'dist/async');
 const guest = 'src/programs/async/guest';
 const common = { absWorkingDir: root, outdir: output, target: 'es2022', logLevel: 'warning', metafile: true };

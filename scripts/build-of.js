@@ -3,7 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './library.js';
+import { root } from './root.js';
 
 /** Returns the directory that contains the build of a commit, tag or branch. */
 export function buildOf(commit) {

@@ -3,10 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { withCompiledImports } from './compiled-imports.js';
+import { root } from './root.js';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
 const published = join(root, 'dist', 'types');
 /** The compiler declares every module that the exports run, although their types name few of them. */
 const compiled = join(root, '.builds', 'types');

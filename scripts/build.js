@@ -4,7 +4,6 @@ import { execFile } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, normalize, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { rolldown } from 'rolldown';
 import { readSources } from '../bin/built-sources.js';
@@ -13,8 +12,7 @@ import { browserPackages, buildPage } from './build-page.js';
 import { buildSchema } from './build-schema.js';
 import { filesAt, unlessBuilt } from './build-stamp.js';
 import { buildTypes } from './build-types.js';
-
-const root = fileURLToPath(new URL('..', import.meta.url));
+import { root } from './root.js';
 
 /**
  * commander imports `node:child_process` at startup, but uses it only for standalone executable subcommands. splitbrain

@@ -1,16 +1,10 @@
 // Prints the table of test/fidelity/failovers.md. Build first, and install etcd and Patroni.
 //   node scripts/compare-presets.js [--product etcd|patroni …] [--kind preset|system …] [TEXT …]
 // Each cell counts the seeds in which another node became the leader. TEXT selects the faults that contain it.
-import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { transformSync } from 'esbuild';
 import { run, validate, WorkerPool } from '../dist/node.js';
+import { FAILOVER_FAULTS } from '../src/protocols/presets/failover-faults.ts';
 import { appliesTo, hasFailover, PRESET_SEEDS, PRODUCTS, scenarioOf } from './preset-faults.js';
-
-// The package does not export this list.
-const list = readFileSync(new URL('../src/protocols/presets/failover-faults.ts', import.meta.url), 'utf8');
-const { code } = transformSync(list, { loader: 'ts' });
-const { FAILOVER_FAULTS } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { root } from './library.js';
+import { root } from './root.js';
 
 // Optimised code does not count all its calls.
 setFlagsFromString('--no-opt');

@@ -6,8 +6,16 @@
 // properties for 600 CPU seconds each, which should find nothing.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { withoutPause } from '../src/core/runner/turns.ts';
+import { defaultRegistry } from '../src/operations/workers/jobs/default-registry.ts';
+import { protocols } from '../src/protocols/registry.ts';
+import { BaseScenario } from '../src/tools/hunt/generate/base-scenario.ts';
+import { runGenerated } from '../src/tools/hunt/generate/hunt-job.ts';
+import { probe } from '../src/tools/hunt/generate/probe.ts';
+import { SEEDS_PER_SCENARIO } from '../src/tools/hunt/generate/result.ts';
+import { ScenarioGenerator } from '../src/tools/hunt/generate/scenario-generator.ts';
+import { isVacuous } from '../src/tools/hunt/generate/tally.ts';
 import { endToEndProperties, invisibleBugs } from './end-to-end.js';
-import { withLibrary } from './library.js';
 import { chosenProtocols } from './run-report.js';
 
 const { values, positionals } = parseArgs({
@@ -27,18 +35,6 @@ if (values.help) {
   process.exit();
 }
 const isEndToEnd = !values['all-properties'] && values.none === undefined;
-
-const source = `
-  export { protocols } from './src/protocols/registry.js';
-  export { BaseScenario } from './src/tools/hunt/generate/base-scenario.js';
-  export { runGenerated } from './src/tools/hunt/generate/hunt-job.js';
-  export { probe } from './src/tools/hunt/generate/probe.js';
-  export { SEEDS_PER_SCENARIO } from './src/tools/hunt/generate/result.js';
-  export { ScenarioGenerator } from './src/tools/hunt/generate/scenario-generator.js';
-  export { isVacuous } from './src/tools/hunt/generate/tally.js';
-  export { withoutPause } from './src/core/runner/turns.js';
-  export { defaultRegistry } from './src/operations/workers/jobs/default-registry.js';
-`;
 
 const cpuSeconds = () => {
   const { user, system } = process.cpuUsage();
@@ -63,11 +59,10 @@ function resultBy(limit, work) {
 }
 
 /** Yields runs until the CPU time limit is reached. The time includes the probe. */
-function* runs(library, protocol, bug, name, cap) {
-  const { BaseScenario, ScenarioGenerator, SEEDS_PER_SCENARIO, probe, runGenerated, withoutPause } = library;
+function* runs(protocol, bug, name, cap) {
   const start = cpuSeconds();
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
-  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry());
+  const base = new BaseScenario(fixed, 'hunt.yaml', defaultRegistry());
   const profile = withoutPause(probe(base));
   const generator = new ScenarioGenerator(base, { name, profile });
   for (let seed = 1; ; seed += 1) {
@@ -82,7 +77,7 @@ function* runs(library, protocol, bug, name, cap) {
     const result = resultBy(start + cap, runGenerated(reduced, seed, { strict: false }));
     if (result === null) return;
     const seconds = cpuSeconds() - start;
-    if (library.isVacuous(result)) continue;
+    if (isVacuous(result)) continue;
     yield { seconds, seed, result, generated };
     // As in a real hunt, an inconclusive seed ends its scenario.
     if (result.verdict === 'inconclusive') seed = Math.ceil(seed / SEEDS_PER_SCENARIO) * SEEDS_PER_SCENARIO;
@@ -90,9 +85,9 @@ function* runs(library, protocol, bug, name, cap) {
 }
 
 /** Continues after a failure, so that one long hunt reports all of them. Each printed document is a valid scenario. */
-function huntCorrect(library, protocol, cap) {
+function huntCorrect(protocol, cap) {
   const counts = { pass: 0, fail: 0, inconclusive: 0 };
-  for (const { seed, result, generated } of runs(library, protocol, null, values.name, cap)) {
+  for (const { seed, result, generated } of runs(protocol, null, values.name, cap)) {
     counts[result.verdict] += 1;
     if (result.verdict === 'pass') continue;
     process.exitCode = 1;
@@ -105,9 +100,9 @@ function huntCorrect(library, protocol, cap) {
   console.log(`${protocol.name}: ${pass} passed, ${fail} failed, ${inconclusive} inconclusive in ${cap} CPU seconds`);
 }
 
-function measure(library, protocol, { name }, cap) {
+function measure(protocol, { name }, cap) {
   const failures = [];
-  for (const run of runs(library, protocol, name, `${values.name} 1`, cap)) {
+  for (const run of runs(protocol, name, `${values.name} 1`, cap)) {
     if (run.result.verdict === 'fail') failures.push(run);
     if (values.bail && failures.length > 0) break;
   }
@@ -135,34 +130,31 @@ function rateOf(failuresByScenario, seconds) {
   return `${shown(total)} (${shown(total / factor)}–${shown(total * factor)})`;
 }
 
-await withLibrary(source, (library) => {
-  const cap = Number(values.cap);
-  const counts = { found: 0, measured: 0, invisible: 0 };
-  for (const protocol of chosenProtocols(library.protocols, positionals)) {
-    if (values.none !== undefined) {
-      huntCorrect(library, protocol, Number(values.none));
+const cap = Number(values.cap);
+const counts = { found: 0, measured: 0, invisible: 0 };
+for (const protocol of chosenProtocols(protocols, positionals)) {
+  if (values.none !== undefined) {
+    huntCorrect(protocol, Number(values.none));
+    continue;
+  }
+  const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
+  if (bugs.length === 0) continue;
+  console.log(
+    `\n### ${protocol.name}\n\n| bug | first failure (CPU s) | failing seeds per CPU s | failing seeds by kind of scenario |\n|---|---|---|---|`,
+  );
+  for (const bug of bugs) {
+    const reason = isEndToEnd && !values.bug.includes(bug.name) ? invisibleBugs[protocol.name]?.[bug.name] : undefined;
+    if (reason !== undefined) {
+      counts.invisible += 1;
+      console.log(`| \`${bug.name}\` | not measured | – | ${reason} |`);
       continue;
     }
-    const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
-    if (bugs.length === 0) continue;
-    console.log(
-      `\n### ${protocol.name}\n\n| bug | first failure (CPU s) | failing seeds per CPU s | failing seeds by kind of scenario |\n|---|---|---|---|`,
-    );
-    for (const bug of bugs) {
-      const reason =
-        isEndToEnd && !values.bug.includes(bug.name) ? invisibleBugs[protocol.name]?.[bug.name] : undefined;
-      if (reason !== undefined) {
-        counts.invisible += 1;
-        console.log(`| \`${bug.name}\` | not measured | – | ${reason} |`);
-        continue;
-      }
-      const { seconds, rate, finds } = measure(library, protocol, bug, cap);
-      counts.measured += 1;
-      if (seconds <= cap) counts.found += 1;
-      const time = seconds <= cap ? seconds.toFixed(2) : `> ${cap}`;
-      console.log(`| \`${bug.name}\` | ${time} | ${rate} | ${[...finds].join(', ') || '–'} |`);
-    }
+    const { seconds, rate, finds } = measure(protocol, bug, cap);
+    counts.measured += 1;
+    if (seconds <= cap) counts.found += 1;
+    const time = seconds <= cap ? seconds.toFixed(2) : `> ${cap}`;
+    console.log(`| \`${bug.name}\` | ${time} | ${rate} | ${[...finds].join(', ') || '–'} |`);
   }
-  if (counts.measured > 0) console.log(`\nFound ${counts.found} of ${counts.measured} within ${cap} CPU seconds each.`);
-  if (counts.invisible > 0) console.log(`${counts.invisible} more cannot give a client a wrong result or stall it.`);
-});
+}
+if (counts.measured > 0) console.log(`\nFound ${counts.found} of ${counts.measured} within ${cap} CPU seconds each.`);
+if (counts.invisible > 0) console.log(`${counts.invisible} more cannot give a client a wrong result or stall it.`);

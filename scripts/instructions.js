@@ -2,8 +2,9 @@
 // 10% or more on a busy machine, but this count is stable. Requires valgrind.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bundleModule, root } from './library.js';
+import { root } from './root.js';
 
 const [scenario = 'raft/leader-crash.yaml'] = process.argv.slice(2);
 const ROWS = 60;
@@ -12,12 +13,10 @@ if (!existsSync(join(root, 'scenarios', scenario))) {
   process.exit(2);
 }
 
-// The directory is inside the repository so that unbundled packages resolve.
-const directory = mkdtempSync(join(root, 'node_modules', '.instructions-'));
+const directory = mkdtempSync(join(tmpdir(), 'instructions-'));
 try {
-  const module = join(directory, 'counted.mjs');
+  const module = join(root, 'bench', 'lib', 'counted.ts');
   const counts = join(directory, 'counts');
-  await bundleModule(join(root, 'bench', 'lib', 'counted.ts'), module);
   const args = ['--tool=callgrind', '--instr-atstart=no', '--dump-instr=yes', '--smc-check=all-non-file'];
   args.push(`--callgrind-out-file=${counts}`, process.execPath, '--single-threaded', '--perf-basic-prof', module);
   const { stdout, stderr, error } = spawnSync('valgrind', [...args, scenario], { cwd: root, encoding: 'utf8' });

@@ -2,7 +2,8 @@
 //   node scripts/mutate.js --help
 // Modules are loaded only once, so a mutant in a callback that runs only during loading always survives.
 import { parseArgs } from 'node:util';
-import { root, withLibrary } from './library.js';
+import { testMutants } from './mutation/main.ts';
+import { root } from './root.js';
 import { wholeNumber } from './run-report.js';
 
 const USAGE = `Usage: npm run mutate -- [TARGET | FILE ...] [OPTION ...]
@@ -42,7 +43,6 @@ const options = {
   budget: wholeNumber(values.budget, '--budget'),
 };
 
-const { testMutants } = await withLibrary("export * from './scripts/mutation/main.js';", (library) => library);
 try {
   await testMutants(root, options);
 } catch (error) {

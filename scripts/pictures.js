@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
-import { root } from './library.js';
+import { root } from './root.js';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const TIMEOUT_MS = 120_000;

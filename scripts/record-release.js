@@ -14,7 +14,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { version } from '../dist/index.js';
-import { root, withLibrary } from './library.js';
+import { follow } from '../test/docs/page.ts';
+import { root } from './root.js';
 
 const stored = join(root, 'test', 'released', 'stored', version);
 const programs = join(root, 'test', 'released', 'programs');
@@ -104,7 +105,7 @@ async function writeProtocolFiles() {
       return '';
     },
   };
-  await withLibrary("export { follow } from './test/docs/page.ts';", ({ follow }) => follow(page, folder));
+  await follow(page, folder);
   return commands;
 }
 

@@ -5,7 +5,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { root, withLibrary } from './library.js';
+import { runSeed } from '../src/core/runner/run.ts';
+import { documentOf, loadScenarios } from '../src/core/scenario/index.ts';
+import { defaultRegistry } from '../src/operations/workers/jobs/default-registry.ts';
+import { ShrinkSearch } from '../src/operations/workers/jobs/shrink/shrink.ts';
+import { protocols } from '../src/protocols/registry.ts';
+import { diagnose } from '../src/report/index.ts';
+import { root } from './root.js';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -13,15 +19,6 @@ const { values, positionals } = parseArgs({
 });
 const seeds = Number(values.seeds);
 const MAX_RUNS = 30_000;
-
-const source = `
-  export { protocols } from './src/protocols/registry.js';
-  export { diagnose } from './src/report/index.js';
-  export { runSeed } from './src/core/runner/run.js';
-  export { ShrinkSearch } from './src/operations/workers/jobs/shrink/shrink.js';
-  export { defaultRegistry } from './src/operations/workers/jobs/default-registry.js';
-  export { documentOf, loadScenarios } from './src/core/scenario/index.js';
-`;
 
 /** Returns the scenarios that may expose a protocol's bugs, bundled ones first. */
 function candidatesOf({ name }) {
@@ -38,7 +35,7 @@ function candidatesOf({ name }) {
  * Returns a file's base variant with the bug enabled, checked against the property that must catch it. Returns null if
  * that property cannot be checked.
  */
-function withBug({ documentOf, loadScenarios, defaultRegistry }, candidate, bug) {
+function withBug(candidate, bug) {
   const registry = defaultRegistry();
   const named = loadScenarios({ ...candidate, registry, bug: bug.name, overrides: [], variant: null }).scenarios;
   const base = named.find(({ expect }) => expect.violated.length === 0);
@@ -65,34 +62,34 @@ function withBug({ documentOf, loadScenarios, defaultRegistry }, candidate, bug)
 }
 
 /** Returns the first failing run, trying every file with one seed before moving to the next seed. */
-function findFailing(library, protocol, bug) {
+function findFailing(protocol, bug) {
   const subjects = candidatesOf(protocol).flatMap((candidate) => {
-    const found = withBug(library, candidate, bug);
+    const found = withBug(candidate, bug);
     return found === null ? [] : [{ ...found, file: candidate.file }];
   });
   for (let seed = 1; seed <= seeds; seed += 1) {
     for (const subject of subjects) {
-      const { violations } = library.runSeed(subject.scenario, seed).result;
+      const { violations } = runSeed(subject.scenario, seed).result;
       if (violations.some(({ property }) => property === bug.caughtBy)) return { ...subject, seed };
     }
   }
   return null;
 }
 
-function shrinkOne(library, protocol, bug) {
-  const failing = findFailing(library, protocol, bug);
+function shrinkOne(protocol, bug) {
+  const failing = findFailing(protocol, bug);
   if (failing === null) return null;
-  const registry = library.defaultRegistry();
-  const search = new library.ShrinkSearch({ ...failing, strict: false, registry, maxRuns: MAX_RUNS });
+  const registry = defaultRegistry();
+  const search = new ShrinkSearch({ ...failing, strict: false, registry, maxRuns: MAX_RUNS });
   search.run();
   const { before, after, end } = search.found;
   const run = (document) => {
-    const [scenario] = library.loadScenarios({
+    const [scenario] = loadScenarios({
       file: 'shrunk.yaml',
       text: JSON.stringify(document),
       registry,
     }).scenarios;
-    return { scenario, ...library.runSeed(scenario, after.seed, { record: true }) };
+    return { scenario, ...runSeed(scenario, after.seed, { record: true }) };
   };
   const { scenario, result, record } = run(after.document);
   const violation = result.violations.find(({ property }) => property === after.violation.property);
@@ -101,7 +98,7 @@ function shrinkOne(library, protocol, bug) {
     const { result: without } = run({ ...after.document, faults: faults.toSpliced(index, 1) });
     return without.violations.length === 0;
   });
-  const rows = library.diagnose(record.trace, violation, result.faults, scenario.protocol.leaderRole).timeline.length;
+  const rows = diagnose(record.trace, violation, result.faults, scenario.protocol.leaderRole).timeline.length;
   return { failing, before, after, faults: faults.length, needed: needed.length, rows, isMinimal: end === 'minimal' };
 }
 
@@ -118,27 +115,23 @@ function median(numbers) {
   return sorted[Math.floor((sorted.length - 1) / 2)];
 }
 
-await withLibrary(source, (library) => {
-  const done = [];
-  const silent = [];
-  for (const protocol of library.protocols) {
-    if (positionals.length > 0 && !positionals.includes(protocol.name)) continue;
-    const bugs = (protocol.bugs ?? []).filter(({ name }) => values.bug === undefined || name === values.bug);
-    if (bugs.length === 0) continue;
-    console.log(`\n### ${protocol.name}\n`);
-    console.log('| bug | violated | from scenario, seed | faults | events | counterexample rows | each fault needed |');
-    console.log('|---|---|---|---|---|---|---|');
-    for (const bug of bugs) {
-      const shrunk = shrinkOne(library, protocol, bug);
-      if (shrunk === null) silent.push(`${bug.name} (${protocol.name})`);
-      else done.push(shrunk);
-      console.log(
-        shrunk === null ? `| \`${bug.name}\` | – | not shown in ${seeds} seeds | | | | |` : rowOf(bug, shrunk),
-      );
-    }
+const done = [];
+const silent = [];
+for (const protocol of protocols) {
+  if (positionals.length > 0 && !positionals.includes(protocol.name)) continue;
+  const bugs = (protocol.bugs ?? []).filter(({ name }) => values.bug === undefined || name === values.bug);
+  if (bugs.length === 0) continue;
+  console.log(`\n### ${protocol.name}\n`);
+  console.log('| bug | violated | from scenario, seed | faults | events | counterexample rows | each fault needed |');
+  console.log('|---|---|---|---|---|---|---|');
+  for (const bug of bugs) {
+    const shrunk = shrinkOne(protocol, bug);
+    if (shrunk === null) silent.push(`${bug.name} (${protocol.name})`);
+    else done.push(shrunk);
+    console.log(shrunk === null ? `| \`${bug.name}\` | – | not shown in ${seeds} seeds | | | | |` : rowOf(bug, shrunk));
   }
-  const shown = (name) => done.map((each) => each[name]);
-  console.log(`\n${done.length} bugs: median ${median(shown('faults'))} faults and ${median(shown('rows'))} rows.`);
-  if (silent.length > 0) console.log(`Not shown: ${silent.join(', ')}.`);
-  if (done.some(({ faults, needed }) => faults !== needed)) process.exitCode = 1;
-});
+}
+const shown = (name) => done.map((each) => each[name]);
+console.log(`\n${done.length} bugs: median ${median(shown('faults'))} faults and ${median(shown('rows'))} rows.`);
+if (silent.length > 0) console.log(`Not shown: ${silent.join(', ')}.`);
+if (done.some(({ faults, needed }) => faults !== needed)) process.exitCode = 1;

@@ -1,5 +1,3 @@
-// scripts/compare-presets.js loads this file on its own, so it must not import anything.
-
 /**
  * The rows of the table in test/fidelity/failovers.md. Each fault lasts until the end of the run, unless it
  * is instantaneous or has `for`.
