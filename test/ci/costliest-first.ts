@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** CPU seconds by test file. CONTRIBUTING.md says how to regenerate the list. */
+/** CPU seconds by test file. test/README.md says how to regenerate the list. */
 const costs: Readonly<Record<string, number>> = JSON.parse(
   readFileSync(new URL('costs.json', import.meta.url), 'utf8'),
 );

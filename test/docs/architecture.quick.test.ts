@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '..', '..');
 const page = readFileSync(join(root, 'docs/internals/architecture.md'), 'utf8');
-const readingPath = page.slice(page.indexOf('## A reading path'), page.indexOf('## Overview'));
+const readingPath = page.slice(page.indexOf('## A reading path'), page.indexOf('## Determinism'));
 
 const quotedIn = (text: string) => [...text.matchAll(/`([^`]+)`/g)].map((match) => match[1]!);
 

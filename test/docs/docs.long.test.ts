@@ -4,8 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { exitCode } from '../../src/cli/exit-code.ts';
 import { protocols } from '../../src/protocols/registry.ts';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.ts';
-import { table } from '../tidy/directories.ts';
-import { layOut, names, page, rows, section, withRealOutput } from './excerpts.ts';
+import { layOut, names, page, section, withRealOutput } from './excerpts.ts';
 import { families, mainProtocols, protocolBlocks } from './protocol-blocks.ts';
 
 /** Every page, by its path below docs/. */
@@ -119,15 +118,5 @@ describe('docs/internals/architecture.md', () => {
     const vocabulary = /export interface Observations \{\n(.*?)^\}/ms.exec(source)![1]!;
     const kinds = [...vocabulary.matchAll(/^ {2}'?([\w-]+)'?: /gm)].map((match) => match[1]!);
     expect([...names(section(text, 'What a run reports'))].sort()).toEqual(kinds.sort());
-  });
-
-  it('shows the import rules', () => {
-    const listed = new Map(rows(section(text, 'Directories')).map(([directory, , imports]) => [directory, imports!]));
-    expect([...listed.keys()]).toEqual(Object.keys(table).filter((directory) => directory !== ''));
-    for (const directory of ['sim', 'models', 'protocols', 'faults', 'workloads', 'checkers', 'metrics', 'scenario']) {
-      const { directories, types } = table[directory]!;
-      const parts = [directories.join(', '), types.length === 0 ? '' : `types of ${types.join(', ')}`];
-      expect(listed.get(directory), directory).toBe(parts.filter((part) => part !== '').join('; ') || 'nothing');
-    }
   });
 });

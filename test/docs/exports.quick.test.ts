@@ -129,7 +129,12 @@ describe('the public interface', () => {
   });
 
   it('exports every type that a protocol author may need to name', () => {
-    const ofAuthors = ['checkers', 'metrics/metric', 'models', 'options', 'protocols', 'sim', 'workloads'];
+    const ofAuthors = [
+      ...['checkers', 'metrics/metric', 'models', 'options', 'protocol', 'sim', 'workloads'].map(
+        (part) => `core/${part}`,
+      ),
+      'protocols',
+    ];
     const names = new Set(exports.map(({ name }) => name));
     const spokenOf = exports
       .filter(({ file }) => ofAuthors.some((part) => file.startsWith(join(source, part))))

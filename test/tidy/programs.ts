@@ -1,5 +1,4 @@
-import { dirname, join } from 'node:path/posix';
-import { directoryOf, type Finding, importsOf, layerOf, type Source } from './source.ts';
+import { directoryOf, importsOf, runtimeOf, type Source } from './source.ts';
 
 /** What a folder of `programs/` may import, besides itself. Its sibling folders are written as `programs/NAME`. */
 interface Layer {
@@ -17,6 +16,7 @@ function insideSimulation(...bases: readonly string[]): Layer {
       'plugin',
       'histories',
       'checkers',
+      'protocol',
       'protocols',
       'programs/os',
       'programs/shared',
@@ -45,25 +45,12 @@ const layers: Readonly<Record<string, Layer>> = {
   'programs/plugins': { imports: [...CHECKING, 'programs/systems', 'programs/checks', 'programs/wire'] },
 };
 
-/** The directories that every layer may import. The empty name stands for `version.ts`. */
-const SHARED = ['collections', 'internal-errors', 'text', ''];
-
 export const ENTRIES = ['src/programs/index.ts', 'src/programs/node.ts'];
 
 const isInPrograms = (path: string) => path.startsWith('src/programs/');
 
-/** Returns the path of the source file that a relative import names. */
-const targetOf = (path: string, specifier: string) => join(dirname(path), specifier).replace(/\.js$/, '.ts');
-
 /** Code outside `programs/` imports only its entries. Code inside never does, because that would form a cycle. */
-export function checkProgramEntries({ path, text }: Source): readonly Finding[] {
-  return importsOf(text).flatMap(({ specifier, line }) => {
-    const advice = specifier.startsWith('.') ? adviseEntries(path, targetOf(path, specifier)) : null;
-    return advice === null ? [] : [{ path, line, advice }];
-  });
-}
-
-function adviseEntries(path: string, target: string): string | null {
+export function adviseEntries(path: string, target: string): string | null {
   if (!isInPrograms(target)) return null;
   const isEntry = ENTRIES.includes(target);
   if (isInPrograms(path)) return isEntry ? `instead of ${target}, import the file that defines the name` : null;
@@ -72,12 +59,13 @@ function adviseEntries(path: string, target: string): string | null {
 
 /** Returns the files that Node loads together with these files, if it runs the sources without a bundler. */
 export function loadedWith(paths: readonly string[], sources: readonly Source[]): readonly string[] {
-  const texts = new Map(sources.map(({ path, text }) => [path, text]));
+  const byPath = new Map(sources.map((source) => [source.path, source]));
   const loaded = new Set(paths);
   // The loop also visits the files that it adds.
   for (const path of loaded) {
-    for (const { specifier, isEager } of importsOf(texts.get(path) ?? ''))
-      if (isEager && specifier.startsWith('.')) loaded.add(targetOf(path, specifier));
+    const source = byPath.get(path);
+    if (source === undefined) continue;
+    for (const { target, isEager } of importsOf(source)) if (isEager) loaded.add(target);
   }
   return [...loaded];
 }
@@ -88,12 +76,12 @@ function folderOf(path: string): string {
 
 /** Checks an import by the portable code in `programs/`. The code in a `node/` folder connects the layers. */
 export function advisePrograms(path: string, target: string, typeOnly: boolean): string | null {
-  if (!isInPrograms(path) || ENTRIES.includes(path) || layerOf(path) !== 'portable') return null;
+  if (!isInPrograms(path) || ENTRIES.includes(path) || runtimeOf(path) !== 'portable') return null;
   const [from, to] = [folderOf(path), folderOf(target)];
   const layer = layers[from];
   if (layer === undefined) return `give the folder '${from}' a row in test/tidy/programs.ts`;
   const { imports, types = [] } = layer;
-  if ([from, ...SHARED, ...imports].includes(to) || (typeOnly && types.includes(to))) return null;
+  if ([from, 'base', ...imports].includes(to) || (typeOnly && types.includes(to))) return null;
   return `${from}/ must not import ${to}/: move what both need further down`;
 }
 

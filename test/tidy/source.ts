@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 
 /** A source file, with a repository-relative path that uses forward slashes. */
@@ -30,55 +31,51 @@ export function readSources(directory = 'src'): readonly Source[] {
     .map((path) => ({ path, text: readFileSync(root + path, 'utf8') }));
 }
 
-/**
- * Returns the top-level directory, such as `sim` for `src/core/sim/network/network.ts`, or '' for a file directly under
- * src/.
- */
+/** Returns a file's folder in the core, such as `sim` for `src/core/sim/network/link.ts`, or else its layer. */
 export function directoryOf(path: string): string {
-  const [, directory = '', ...rest] = path.split('/');
-  return rest.length === 0 ? '' : directory;
+  return /^src\/(?:core\/)?([^/]+)/.exec(path)![1]!;
 }
 
-/** Returns where a file may run: anywhere, only in Node, or only in the command line. */
-export function layerOf(path: string): 'portable' | 'node' | 'cli' {
-  if (/^src\/(cli|cli-kit|features\/\w+\/cli)\//.test(path)) return 'cli';
-  if (/^src\/programs\/node\.[jt]s$/.test(path)) return 'node';
-  return /^src\/(environment|platform|entries|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
+const NEEDS_NODE = /^src\/((io|operations|cli|tools\/maelstrom|api\/testing|.+\/node)\/|programs\/node\.ts)/;
+/** A page also loads scenarios, runs jobs and opens stored files. */
+const PORTABLE = /^src\/operations\/(default-registry\.ts|workers\/jobs\/|store\/migrations\/)/;
+
+/** Returns where a file may run: anywhere, or only in Node. */
+export function runtimeOf(path: string): 'portable' | 'node' {
+  return NEEDS_NODE.test(path) && !PORTABLE.test(path) ? 'node' : 'portable';
 }
 
 interface Import {
-  readonly specifier: string;
+  /** A path from the root of the repository, or the name of a package. */
+  readonly target: string;
   readonly typeOnly: boolean;
   /** Whether the module is loaded whenever its importer is. */
   readonly isEager: boolean;
   readonly line: number;
 }
 
-export function importsOf(text: string): readonly Import[] {
+const STATEMENT = /^\s*(?:import|export)\s(type\s)?(?:[^'";]*\sfrom\s)?\s*'([^']+)'/gm;
+/** `import('…')` as an expression or a type. */
+const CALL = /\bimport\(\s*'([^']+)'\s*\)(\.\w)?/g;
+const AUGMENTATION = /^declare module '(\.[^']+)'/gm;
+
+export function importsOf({ path, text }: Source): readonly Import[] {
   const code = blank(text, { strings: 'keep' });
-  // Match static imports and re-exports, and then `import('…')` as an expression or a type.
-  const statement = /^\s*(?:import|export)\s(type\s)?(?:[^'";]*\sfrom\s)?\s*'([^']+)'/gm;
-  const call = /\bimport\(\s*'([^']+)'\s*\)(\.\w)?/g;
-  const augmentation = /^declare module '(\.[^']+)'/gm;
+  const place = (specifier: string, match: RegExpExecArray) => ({
+    target: specifier.startsWith('.') ? join(dirname(path), specifier) : specifier,
+    line: lineAt(text, match.index + match[0].length),
+  });
+  const isAwaited = ({ index }: RegExpExecArray) => code.slice(0, index).trimEnd().endsWith('await');
   return [
-    ...[...code.matchAll(augmentation)].map((match) => ({
-      specifier: match[1]!,
-      typeOnly: true,
-      isEager: false,
-      line: lineAt(text, match.index),
-    })),
-    ...[...code.matchAll(statement)].map((match) => ({
-      specifier: match[2]!,
-      typeOnly: match[1] !== undefined,
-      isEager: match[1] === undefined,
-      line: lineAt(text, match.index + match[0].length),
-    })),
-    ...[...code.matchAll(call)].map((match) => ({
-      specifier: match[1]!,
-      typeOnly: match[2] !== undefined && !code.slice(0, match.index).trimEnd().endsWith('await'),
-      isEager: false,
-      line: lineAt(text, match.index),
-    })),
+    ...code.matchAll(AUGMENTATION).map((match) => ({ ...place(match[1]!, match), typeOnly: true, isEager: false })),
+    ...code.matchAll(STATEMENT).map((match) => {
+      const typeOnly = match[1] !== undefined;
+      return { ...place(match[2]!, match), typeOnly, isEager: !typeOnly };
+    }),
+    ...code.matchAll(CALL).map((match) => {
+      const typeOnly = match[2] !== undefined && !isAwaited(match);
+      return { ...place(match[1]!, match), typeOnly, isEager: false };
+    }),
   ];
 }
 

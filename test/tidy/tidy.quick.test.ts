@@ -7,12 +7,11 @@ import { livenessProperties } from '../../src/core/checkers/liveness/registry.ts
 import { metricsOf } from '../../src/core/metrics/registry.ts';
 import { reporters } from '../../src/report/index.ts';
 import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.ts';
-import { checkImports, checkPluginKinds, isBelow, table } from './directories.ts';
 import { checkNames, type Vocabulary } from './names.ts';
 import { checkPhrases } from './phrases.ts';
-import { checkProgramEntries, ENTRIES, loadedWith } from './programs.ts';
+import { checkPluginKinds } from './plugin-kinds.ts';
 import { checkQuantities } from './quantities.ts';
-import { blank, directoryOf, type Finding, formatFindings, readSources, type Source } from './source.ts';
+import { blank, type Finding, formatFindings, readSources, type Source } from './source.ts';
 import { checkVerbs } from './verbs.ts';
 
 type Rule = (source: Source) => readonly Finding[];
@@ -25,13 +24,17 @@ const reporterNames: Vocabulary = {
   names: reporters.map(({ name }) => name),
   home: 'src/report/reporters/',
   exceptions: [
-    { name: 'default', path: /^src\/(scenario|options)\//, because: 'fields have defaults, and so has the nemesis' },
+    {
+      name: 'default',
+      path: /^src\/core\/(scenario|options)\//,
+      because: 'fields have defaults, and so has the nemesis',
+    },
     { name: 'default', path: /\/(main-tests|own-start)\.ts$/, because: 'it is the name of an export' },
-    { name: 'baseline', path: /^src\/platform\/project\//, because: 'it is a field of the project file' },
+    { name: 'baseline', path: /^src\/operations\/load\/project\//, because: 'it is a field of the project file' },
     { name: 'verbose', path: /^src\/api\/functions\.ts$/, because: 'it is an option of the library' },
-    { name: 'csv', path: /\/histories\//, because: 'it is a format of histories' },
-    { name: 'ndjson', path: /\/(histories|transactions)\//, because: 'it is a format of histories' },
-    { name: 'html', path: /^src\/features\/lessons\//, because: 'it is a type of Markdown token' },
+    { name: 'csv', path: /\/(histories|readers)\//, because: 'it is a format of histories' },
+    { name: 'ndjson', path: /\/(histories|readers|transactions)\//, because: 'it is a format of histories' },
+    { name: 'html', path: /\/lessons\//, because: 'it is a type of Markdown token' },
   ],
 };
 
@@ -40,17 +43,21 @@ const liveness: Vocabulary = {
   names: livenessProperties.map(({ name }) => name),
   home: 'src/core/checkers/liveness/',
   exceptions: [
-    { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
+    { name: null, path: /^src\/core\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /^src\/protocols\//, after: /caughtBy: $/, because: 'a planted bug names what must catch it' },
     {
       name: 'leader',
-      path: /^src\/(programs|protocols\/(consensus\/(raft|multi-paxos|zab)|kit\/check-rules))/,
+      path: /^src\/(programs|protocols\/consensus\/(raft|multi-paxos|zab)|core\/protocol\/check-rules)/,
       because: 'it is a role as well',
     },
     { name: 'progress', path: /^src\/protocols\/byzantine\/pbft\/options/, because: 'it is an option as well' },
     { name: 'leader', path: /^src\/report\/terminal\/recovery/, because: 'it is the default name of the leader role' },
-    { name: 'leader', path: /^src\/platform\/formats\/trace-file/, because: 'it is a role as well' },
-    { name: 'leader', path: /^src\/metrics\/leadership\/elections/, because: 'it is a word for a metric as well' },
+    { name: 'leader', path: /^src\/operations\/store\/formats\/trace-file/, because: 'it is a role as well' },
+    {
+      name: 'leader',
+      path: /^src\/core\/metrics\/leadership\/elections/,
+      because: 'it is a word for a metric as well',
+    },
   ],
 };
 
@@ -59,17 +66,16 @@ const metricNames: Vocabulary = {
   names: metricsOf({}).map(({ name }) => name),
   home: 'src/core/metrics/',
   exceptions: [
-    { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
+    { name: null, path: /^src\/core\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /\/figures\.ts$/, because: 'its sentences on service and cost are made of certain metrics' },
-    { name: null, path: /^src\/migrations\//, because: 'stored files keep the names that they were written with' },
+    { name: null, path: /\/store\/migrations\//, because: 'stored files keep the names that they were written with' },
     { name: 'split-vote', path: /^src\/protocols\/consensus\/raft\//, because: 'it is a mark as well' },
-    { name: null, path: /^src\/text\/names\.ts$/, because: 'it maps keys to display names' },
+    { name: null, path: /^src\/core\/base\/text\/names\.ts$/, because: 'it maps keys to display names' },
   ],
 };
 
 describe('the sources', () => {
   it.each<[string, Rule]>([
-    ['import only what stands below them', checkImports],
     ['do not ask for the kind of a plugin in the simulator', checkPluginKinds],
     ['use no banned name', checkBans],
     ['do not read their own messages', checkPhrases],
@@ -86,88 +92,8 @@ describe('the sources', () => {
     expect(formatFindings(sources.flatMap(rule))).toBe('');
   });
 
-  it('are in directories that the import table lists', () => {
-    expect(
-      [...new Set(sources.map(({ path }) => directoryOf(path)))].filter((directory) => !(directory in table)),
-    ).toEqual([]);
-  });
-
   it('have the same version as package.json', () => {
     expect(version).toBe(packageJson.version);
-  });
-});
-
-describe('the import table', () => {
-  it('has one direction, types included', () => {
-    const upwards = Object.entries(table).flatMap(([name, { directories, types }]) =>
-      [...directories, ...types].filter((target) => !isBelow(target, name)).map((target) => `${name} → ${target}`),
-    );
-    expect(upwards).toEqual([]);
-  });
-
-  it.each([
-    ['src/core/base/collections/a.ts', "import { nearest } from '../text/nearest.js';"],
-    ['src/core/plugin/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
-    ['src/core/sim/a.ts', "declare module '../runner/run.js' {}"],
-    ['src/programs/wasm/node/a.ts', "import type { Job } from '../../../jobs/job.js';"],
-    ['src/programs/wasm/a.ts', "import { isFile } from '../../environment/files.js';"],
-    ['src/cli/commands/hunt/a.ts', "import { main } from '../../../cli/main.js';"],
-    ['src/api/node/index.ts', "export { main } from '../cli/main.js';"],
-    ['src/operations/workers/pool/jobs.ts', "import { huntJobs } from '../../features/hunt/node/jobs.js';"],
-    ['src/core/sim/a.ts', "import { Raft } from '../protocols/raft/raft.js';"],
-    ['src/core/sim/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
-    ['src/core/sim/deep/a.ts', "export { parse } from '../../scenario/index.js';"],
-    ['src/core/models/a.ts', "import type { NodeId } from '../sim/message.js';"],
-    ['src/core/checkers/a.ts', "import { Simulation } from '../sim/simulation.js';"],
-    ['src/core/metrics/a.ts', "import { Simulation } from '../sim/simulation.js';"],
-    ['src/report/a.ts', "import { loadScenarios } from '../scenario/load.js';"],
-    ['src/operations/workers/jobs/a.ts', "import { Stop } from '../platform/pool/stop.js';"],
-    ['src/platform/a.ts', "import { warn } from '../cli-kit/terminal.js';"],
-    ['src/core/runner/a.ts', "import { print } from '../cli/terminal.js';"],
-    ['src/core/scenario/a.ts', "import { runSeed } from '../runner/run.js';"],
-    ['src/core/faults/a.ts', "const lazily = () => import('../runner/run.js');"],
-    ['src/core/faults/a.ts', "let plan: import('../runner/run.js').Plan | undefined;"],
-    ['src/core/sim/a.ts', "import 'yaml';"],
-    ['src/core/scenario/a.ts', "import chalk from 'chalk';"],
-    ['src/protocols/a.ts', "import { Raft } from '../index.js';"],
-    ['src/attic/a.ts', ''],
-    ['src/core/runner/a.ts', "import type { Hunted } from '../features/hunt/result.js';"],
-    ['src/platform/a.ts', "import { hunt } from '../features/hunt/node/index.js';"],
-    ['src/report/a.ts', "import type { Job } from '../jobs/job.js';"],
-    ['src/tools/hunt/a.ts', "import { hunt } from './node/index.js';"],
-    ['src/tools/hunt/a.ts', "import { Stop } from '../../platform/pool/stop.js';"],
-    ['src/tools/hunt/node/a.ts', "import { warn } from '../../../cli-kit/terminal.js';"],
-    ['src/tools/hunt/a.ts', "import { compare } from '../compare/compare.js';"],
-    ['src/core/runner/a.ts', "import { GapWatch } from '../programs/checks/gaps.js';"],
-    ['src/report/a.ts', "import type { Segment } from '../programs/os/net/segment.js';"],
-    ['src/core/plugin/a.ts', "import type { ServerOptions } from '../programs/servers/options.js';"],
-    ['src/core/plugin/a.ts', "import { Run } from '../runner/run.js';"],
-    ['src/programs/os/a.ts', "import { defineProtocol } from '../../protocols/kit/define.js';"],
-    ['src/programs/servers/a.ts', "import type { Run } from '../../runner/run.js';"],
-    ['src/programs/servers/a.ts', "import { GapWatch } from '../checks/gaps.js';"],
-    ['src/programs/native/a.ts', "import { wasmPrograms } from '../wasm/index.js';"],
-    ['src/programs/index.ts', "export { launcher } from './external/node/launcher.js';"],
-    ['src/operations/workers/jobs/a.ts', "import { programsOf } from '../programs/node.js';"],
-    ['src/programs/attic/a.ts', "import { Node } from '../../sim/node.js';"],
-    ['src/core/sim/a.ts', "import {\n  one,\n  two,\n} from '../runner/run.js';"],
-  ])('rejects %s: %s', (path, text) => {
-    expect(checkImports({ path, text })).toHaveLength(1);
-  });
-
-  it.each([
-    ['src/core/sim/a.ts', "import { Network } from './network.js';"],
-    ['src/protocols/consensus/raft/a.ts', "import { Node } from '../../sim/node.js';"],
-    ['src/core/checkers/a.ts', "import type { World } from '../sim/world.js';"],
-    ['src/report/a.ts', "import type { RunResult } from '../runner/result.js';"],
-    ['src/cli/a.ts', "const { run } = await import('../runner/run.js');"],
-    ['src/core/sim/a.ts', "// import { Raft } from '../protocols/raft/raft.js';"],
-    ['src/core/sim/random/random.ts', "import alea from 'seedrandom/lib/alea.js';"],
-  ])('allows %s: %s', (path, text) => {
-    expect(checkImports({ path, text })).toEqual([]);
-  });
-
-  it('reports the line at which the import ends', () => {
-    expect(lines(checkImports, 'src/core/sim/a.ts', "\nimport {\n  one,\n} from '../runner/run.js';")).toEqual([4]);
   });
 });
 
@@ -290,42 +216,6 @@ describe('the rule about the kinds of host', () => {
     ['src/programs/plugins/a.ts', 'if (protocol.runsPrograms) return;', 0],
   ])('in %s: %s has %i findings', (path, text, count) => {
     expect(checkPluginKinds({ path, text })).toHaveLength(count);
-  });
-});
-
-describe('the entries of programs/', () => {
-  it('are the only files of programs/ that the other sources and the pages import', () => {
-    const pages = readSources('web');
-    expect(pages.length).toBeGreaterThan(20);
-    expect(formatFindings([...sources, ...pages].flatMap(checkProgramEntries))).toBe('');
-  });
-
-  it('load the plugins, but no host, compiler or list of all protocols', () => {
-    const loaded = loadedWith(ENTRIES, sources);
-    const heavy = /\/(native\/kernel\/|wasm\/instance\.|node\/launcher\.|build-tools\.|protocols\/registry\.)/;
-    expect(loaded).toContain('src/programs/plugins/server.ts');
-    expect(loaded.filter((path) => heavy.test(path))).toEqual([]);
-  });
-
-  it.each([
-    ['src/cli/a.ts', "import { READY } from '../programs/servers/options.js';"],
-    ['src/cli/a.ts', "import { withPlugins } from '../programs/plugins/index.js';"],
-    ['src/operations/workers/jobs/a.ts', "import type { Storage } from '../programs/os/fs/storage.js';"],
-    ['src/platform/a.ts', "const host = await import('../programs/async/node/load.js');"],
-    ['web/player/a.tsx', "export { textOf } from '../../src/programs/os/data.ts';"],
-    ['src/programs/os/a.ts', "import { READY } from '../index.js';"],
-  ])('forbid %s: %s', (path, text) => {
-    expect(lines(checkProgramEntries, path, text)).toEqual([1]);
-  });
-
-  it.each([
-    ['src/cli/a.ts', "import { READY } from '../programs/index.js';"],
-    ['src/platform/a.ts', "import { programsOf } from '../programs/node.js';"],
-    ['web/player/a.tsx', "import type { Storage } from '../../src/programs/index.ts';"],
-    ['src/programs/wasm/a.ts', "import { programs } from '../external/index.js';"],
-    ['src/operations/workers/jobs/a.ts', "import { FileWatch } from './programs/exports.js';"],
-  ])('allow %s: %s', (path, text) => {
-    expect(lines(checkProgramEntries, path, text)).toEqual([]);
   });
 });
 

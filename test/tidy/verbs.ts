@@ -40,7 +40,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   // A copy of a disk.
   backup: ['src/core/sim/'],
   // A message to a worker, or the outcome of a job.
-  stop: ['src/tools/explore/node/', 'src/platform/'],
+  stop: ['src/tools/explore/node/', 'src/operations/'],
   // A section of a scenario.
   disk: ['src/operations/store/corpus/signature.ts', 'src/core/scenario/', 'src/operations/workers/jobs/shrink/'],
   // A fault's target, and also an ordinary word.
@@ -53,7 +53,11 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
  * treatment. Protocols are exempt, because they list the faults that they tolerate.
  */
 export function checkVerbs({ path, text }: Source): readonly Finding[] {
-  if (['faults', 'protocols'].includes(directoryOf(path)) || isPluginCode(path) || suggestions.includes(path))
+  if (
+    ['faults', 'protocol', 'protocols'].includes(directoryOf(path)) ||
+    isPluginCode(path) ||
+    suggestions.includes(path)
+  )
     return [];
   const code = blank(text, { strings: 'keep' });
   const lines = code.split('\n');
