@@ -1,33 +1,21 @@
 import { getHeapStatistics } from 'node:v8';
-import type { Diagnostic, RunResult, ScenarioResult } from '../core/runner/result.ts';
-import { withThreshold } from '../core/runner/threshold/search-facts.ts';
+import type { RunResult, ScenarioResult } from '../core/runner/result.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 import { countSeeds } from '../core/scenario/sections/seeds.ts';
 import { parseChanges } from './load/changes.ts';
 import { type Filter, type FilterOptions, filterOf } from './load/filter.ts';
-import {
-  forSweep,
-  type ScenarioInput,
-  type Selection,
-  type SelectOptions,
-  selectScenarios,
-  withSubjects,
-} from './load/select.ts';
+import { forSweep, type ScenarioInput, type Selection, type SelectOptions, selectScenarios } from './load/select.ts';
 import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.ts';
-import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from './sweeps/find-threshold.ts';
+import { type RunTrial, refuseWithFind } from './sweeps/find-threshold.ts';
 import { forecastMemory } from './sweeps/memory-forecast.ts';
-import { secondLookAt } from './sweeps/other-release.ts';
 import { type RunPlan, runScenarios, type SweepOutcome } from './sweeps/run-scenarios.ts';
 import { discardingStore } from './sweeps/run-spool.ts';
 import { shardOf } from './sweeps/shard.ts';
-import { withNote } from './sweeps/with-note.ts';
-import { atLeastOne, ownSeedsOf, type Shard, selectSeeds } from './workers/jobs/seeds/seeds.ts';
+import { planSweeps, runPlanned } from './sweeps/sweep-plan.ts';
+import { atLeastOne, type Shard, selectSeeds } from './workers/jobs/seeds/seeds.ts';
 import type { Changes } from './workers/jobs/subject.ts';
 import { WorkerPool } from './workers/pool/pool.ts';
 import { Stop, type StopReason } from './workers/pool/stop.ts';
-
-/** Searches run first. They may use this fraction of a time budget, so that the other scenarios also get to run. */
-const SEARCH_FRACTION = 0.75;
 
 /** The progress of a sweep. */
 export interface RunProgress {
@@ -120,57 +108,17 @@ export async function withSweep<Result>(
   const pool = options.pool ?? resources.adopt(new WorkerPool({ size: jobs }), (own) => own.close());
   const written = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
   refuseWithFind(written.scenarios, { '--seed': options.seed });
-  const searches = written.subjects.filter(({ scenario }) => scenario.find !== undefined);
-  if (searches.length > 0) options.onSearch?.(written.scenarios);
   const common = { strict, checkDeterminism, denyWarnings, jobs, pool };
-  const sweeps: Searched[] = [];
-  const notes = new Map<Scenario, Diagnostic>();
-  const fraction = searches.length < written.subjects.length ? SEARCH_FRACTION : 1;
-  using searchStop = new Stop(options.signal, budgetMs && fraction * budgetMs);
-  const searchStartMs = performance.now();
-  for (const subject of written.subjects) {
-    const own = ownSeedsOf(subject.scenario, options.defaultSeeds);
-    const position = searches.indexOf(subject);
-    // A shard leaves the search to `merge`, and `--seed` asks for one exact run.
-    const mayLook = shard === null && choice.seed === undefined;
-    const look = mayLook ? await secondLookAt(subject, { strict, pool, stop: searchStop }) : null;
-    if (look !== null) notes.set((look.failure?.subject ?? subject).scenario, look.note);
-    if (look?.failure) {
-      const { subject: failing, seed } = look.failure;
-      sweeps.push({ subject: failing, seeds: { ranges: [{ first: seed, last: seed }], partial: true } });
-    } else if (position < 0) sweeps.push({ subject, seeds: selectSeeds(own, choice, shard) });
-    // Each step of a search needs all seeds, so the shards divide the searches instead.
-    else if (shard !== null && position % shard.of !== shard.index - 1) sweeps.push({ subject, seeds: NO_SEEDS });
-    else {
-      const runTrial = trialRunner({ ...common, stop: searchStop }, options);
-      sweeps.push(await findThreshold({ subject, seeds: selectSeeds(own, choice) }, runTrial, { pool }));
-    }
-  }
-  const leftMs = budgetMs && Math.max(0, budgetMs - (performance.now() - searchStartMs));
-  const subjects = sweeps.map(({ subject }) => subject);
-  const selection = withSubjects(written, subjects);
-  const sweepOf = (scenario: Scenario) => sweeps[selection.scenarios.indexOf(scenario)];
-  const completed = (result: ScenarioResult) => {
-    const { threshold, known = result } = sweepOf(result.scenario) ?? {};
-    const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
-    return withNote(whole, notes.get(result.scenario));
-  };
-  const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
+  const trialsUntil = (stop: Stop) => trialRunner({ ...common, stop }, options);
+  if (written.scenarios.some(({ find }) => find !== undefined)) options.onSearch?.(written.scenarios);
+  const plan = await planSweeps(written, { ...options, strict, pool, choice, shard, budgetMs, trialsUntil });
+  const { selection, total } = plan;
   for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))
     options.onWarning?.(line);
-  const start: PreparedSweep['start'] = async ({ record = false, ...hooks }) => {
-    const stop = resources.use(new Stop(options.signal, leftMs));
+  const start: PreparedSweep['start'] = ({ record = false, ...hooks }) => {
+    const stop = resources.use(new Stop(options.signal, plan.leftMs));
     const onSeed = progressOf(total, options);
-    const onScenario = (result: ScenarioResult) => hooks.onScenario?.(completed(result));
-    const plan = { ...common, record, maxFailures, stop, onSeed, onScenario };
-    const outcome = await runScenarios(sweeps, { ...hooks, ...plan, onWarning: options.onWarning });
-    const unfinished = sweeps.flatMap(({ seeds, known }) => (seeds === NO_SEEDS && known) || []);
-    for (const result of unfinished) onScenario(result);
-    const positionOf = ({ scenario }: ScenarioResult) => selection.scenarios.indexOf(scenario);
-    const results = [...outcome.results, ...unfinished].sort((a, b) => positionOf(a) - positionOf(b)).map(completed);
-    const shortfalls = outcome.shortfalls.filter(({ scenario }) => sweepOf(scenario)?.known === undefined);
-    const stopped = stop.reason ?? (unfinished.length > 0 ? searchStop.reason : null);
-    return { ...outcome, results, shortfalls, stopped, stop };
+    return runPlanned(plan, { ...hooks, ...common, record, maxFailures, stop, onSeed, onWarning: options.onWarning });
   };
   return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });
 }

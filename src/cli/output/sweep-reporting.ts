@@ -1,5 +1,5 @@
 import type { ScenarioResult } from '../../core/runner/result.ts';
-import { commandVerdict } from '../../core/verdicts/verdicts.ts';
+import { commandVerdict, gateVerdict } from '../../core/verdicts/verdicts.ts';
 import type { Selection } from '../../operations/load/select.ts';
 import type { Corpus } from '../../operations/store/corpus/corpus.ts';
 import type { Rerun } from '../../operations/store/corpus/rerun.ts';
@@ -9,7 +9,6 @@ import { furtherSeeds } from '../../operations/sweeps/further-seeds.ts';
 import type { Changes, Subject } from '../../operations/workers/jobs/subject.ts';
 import type { WorkerPool } from '../../operations/workers/pool/pool.ts';
 import { Stop } from '../../operations/workers/pool/stop.ts';
-import { gateVerdict } from '../../report/reporters/gate.ts';
 import type { Provenance } from '../../report/reporters/json-report.ts';
 import type { CommandOutcome } from '../exit-code.ts';
 import { Reporting, type ReportingPlan } from './reporting.ts';

@@ -406,8 +406,8 @@ export interface ProtocolDefinition {
   readonly examples?: ExamplesDefinition;
 }
 
-// A protocol's custom metrics may read the whole protocol definition. Declaring the type here keeps metrics/
-// independent of protocols/.
+// A protocol's custom metrics may read the whole protocol definition. Declaring the type here keeps core/metrics/
+// independent of this folder.
 declare module '../metrics/metric.ts' {
   interface MeasuredProtocol extends ProtocolDefinition {}
 }

@@ -109,6 +109,18 @@ export function comparedVerdict(
   return worstVerdict([commandVerdict(results).verdict, comparison?.verdict ?? 'pass', selection]);
 }
 
+/** Returns the verdict of a sweep together with its comparison and its hunt. The exit code follows from it. */
+export function gateVerdict(
+  results: readonly Pick<JudgedScenario, 'verdict' | 'diagnostics'>[],
+  gate: {
+    readonly comparison?: { readonly verdict: Verdict } | undefined;
+    readonly hunt?: { readonly verdict: Verdict } | undefined;
+    readonly unmatched?: readonly string[] | undefined;
+  },
+): Verdict {
+  return worstVerdict([comparedVerdict(results, gate.comparison, gate.unmatched), gate.hunt?.verdict ?? 'pass']);
+}
+
 /** @param results all scenarios that the command ran, including saved regression cases */
 export function commandVerdict(results: readonly Pick<JudgedScenario, 'verdict' | 'diagnostics'>[]): CommandVerdict {
   const verdicts = results.map(({ verdict }) => verdict);

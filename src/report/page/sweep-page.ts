@@ -1,10 +1,11 @@
 import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import { gateVerdict } from '../../core/verdicts/verdicts.ts';
 import { labelOf } from '../label.ts';
 import { mainColumnsOf, perOf } from '../main-figures.ts';
 import { worstPeriodOf } from '../missed-period.ts';
 import type { GateRow } from '../reporters/command-report.ts';
-import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.ts';
+import { gateRows, gateTotals, partsOf } from '../reporters/gate.ts';
 import type { ReportContext } from '../reporters/reporter.ts';
 import { skipText } from '../skipped.ts';
 import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.ts';

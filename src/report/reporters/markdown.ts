@@ -1,6 +1,7 @@
 import { displayLabel } from '../../core/base/text/names.ts';
 import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
+import { gateVerdict } from '../../core/verdicts/verdicts.ts';
 import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.ts';
 import { type FailureDetail, failureBlocks } from '../failure.ts';
 import { labelOf } from '../label.ts';
@@ -14,7 +15,7 @@ import { plural, printable, stack } from '../terminal/text.ts';
 import { causeCell, diagnosticText, painted, seedsCell, seedsOf } from '../terminal/verdict.ts';
 import type { Family } from '../variants/comparison.ts';
 import type { CommandReport, GateRow } from './command-report.ts';
-import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, heldLine, partsOf } from './gate.ts';
+import { byVerdict, type Gate, gateRows, gateTotals, heldLine, partsOf } from './gate.ts';
 import { casesOf } from './histories.ts';
 import type { CheckReport, Reporter } from './reporter.ts';
 
