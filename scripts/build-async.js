@@ -107,6 +107,6 @@ export async function buildAsyncRuntime() {
   const builds = [await buildRuntime(), await buildPackages(await buildModules())];
   const files = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs).map((file) => join(root, file)));
   writeFileSync(join(output, 'LICENSES.txt'), `${licencesOf(files).join('\n\n---\n\n')}\n`);
-  copyFileSync(join(root, 'src/programs/async/node-api/modules.json'), join(output, 'node-modules.json'));
-  copyFileSync(join(root, 'src/programs/async/node-api/globals.json'), join(output, 'node-globals.json'));
+  copyFileSync(join(root, 'src/programs/async/recorded-names/modules.json'), join(output, 'node-modules.json'));
+  copyFileSync(join(root, 'src/programs/async/recorded-names/globals.json'), join(output, 'node-globals.json'));
 }

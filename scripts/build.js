@@ -68,7 +68,7 @@ const together = {
     ],
   ],
   // A worker that runs a built-in protocol does not need `reporting`.
-  simulation: ['core/runner/run', 'core/runner/checks/determinism', 'operations/workers/jobs/seeds/seeds-job'],
+  simulation: ['core/runner/run', 'core/runner/checks/determinism', 'operations/jobs/seeds/seeds-job'],
   reporting: [
     'core/runner/sweep/sweep',
     'report/terminal/default-report',
@@ -77,24 +77,19 @@ const together = {
   ],
   // The library needs these classes in a browser, where it cannot load `process`.
   errors: ['core/options/usage-error'],
-  process: [
-    'io/write-all',
-    'io/engine',
-    'operations/workers/pool/user-code-guard',
-    'operations/workers/pool/heartbeat',
-  ],
+  process: ['io/write-all', 'io/v8', 'operations/workers/user-code-guard', 'operations/workers/heartbeat'],
   start: ['cli/main'],
   files: [
     'operations/load/select',
     'operations/load/changes',
     'io/text-file',
-    'operations/workers/jobs/seeds/seeds',
-    'operations/workers/pool/drive',
-    'operations/workers/pool/jobs',
+    'operations/jobs/seeds/seeds',
+    'operations/workers/drive',
+    'operations/workers/jobs',
   ],
   command: ['cli/project', 'cli/output/painter'],
   sweep: ['operations/sweep'],
-  run: ['cli/commands/run-modes'],
+  run: ['cli/commands/run/modes'],
   isolation: ['operations/load/isolation/isolation'],
   // Without a chunk of its own, the bundler moves the explorer into the grader's entry file, which runs when imported.
   exploration: ['tools/explore/exploration', 'tools/explore/sampling'],

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { withoutPause } from '../src/core/runner/turns.ts';
-import { defaultRegistry } from '../src/operations/workers/jobs/default-registry.ts';
+import { defaultRegistry } from '../src/operations/default-registry.ts';
 import { protocols } from '../src/protocols/registry.ts';
 import { BaseScenario } from '../src/tools/hunt/generate/base-scenario.ts';
 import { runGenerated } from '../src/tools/hunt/generate/hunt-job.ts';

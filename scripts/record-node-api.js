@@ -78,7 +78,7 @@ function compact({ names, getters = [], values = {}, parts = {} }, previous = { 
 }
 
 function update(name, next) {
-  const file = new URL(`../src/programs/async/node-api/${name}`, import.meta.url);
+  const file = new URL(`../src/programs/async/recorded-names/${name}`, import.meta.url);
   writeFileSync(file, `${JSON.stringify(next(JSON.parse(readFileSync(file, 'utf8'))), null, 2)}\n`);
 }
 

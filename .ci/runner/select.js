@@ -57,7 +57,7 @@ export const DISTANT_EFFECTS = [
       'test/core/faults/bundled-scenarios.',
       'test/relations/single-request.',
       'test/relations/verdicts/valid-scenarios.',
-      'test/report/argument/one-screen.',
+      'test/report/counterexample/one-screen.',
     ],
   },
 ];
@@ -76,8 +76,7 @@ export const TESTED_IN = Object.entries({
   'src/tools/explore/': ['test/tools/explore/', 'test/cli/explore.'],
   'src/tools/hunt/': ['test/tools/hunt/', 'test/cli/hunt.'],
   'src/tools/lessons/': ['test/tools/lessons/', 'test/cli/learn.'],
-  'src/tools/maelstrom/': ['test/programs/maelstrom/'],
-  'src/operations/workers/jobs/programs/': ['test/programs/'],
+  'src/operations/jobs/programs/': ['test/programs/'],
   'src/operations/': ['test/operations/', 'test/api/', 'test/cli/shrink.'],
   'src/protocols/': ['test/protocols/'],
 });

@@ -8,7 +8,7 @@ export interface Target {
 const verdicts: Target = {
   sources: [
     'src/core/verdicts/*.ts',
-    'src/core/runner/verdict/*.ts',
+    'src/core/runner/facts/*.ts',
     'src/core/runner/extra-time/**/*.ts',
     'src/core/runner/reruns/*.ts',
     'src/core/runner/phases/give-extra-time.ts',

@@ -64,7 +64,7 @@ export type { PictureDefinition } from '../core/protocol/picture-definition.ts';
 export { ReplicatedMachine } from '../core/protocol/replicated-machine.ts';
 export { type Numbered, Retransmitter } from '../core/protocol/retransmitter.ts';
 export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../core/protocol/state-machine.ts';
-export type * from '../core/runner/result.ts';
+export type * from '../core/runner/scenario-result.ts';
 export { Sweep } from '../core/runner/sweep/sweep.ts';
 export type * from '../core/scenario/scenario.ts';
 export type { Problem } from '../core/scenario/text/problem.ts';

@@ -1,4 +1,4 @@
-import type { Verdict } from '../core/runner/result.ts';
+import type { Verdict } from '../core/runner/scenario-result.ts';
 
 /** The exit codes of the process. */
 export const exitCode = {

@@ -1,7 +1,7 @@
 import { version } from '../core/base/version.ts';
 import { type MetricRevisions, revisedBetween, revisionsOf } from '../core/metrics/metric.ts';
 import { UsageError } from '../core/options/usage-error.ts';
-import type { ScenarioResult } from '../core/runner/result.ts';
+import type { ScenarioResult } from '../core/runner/scenario-result.ts';
 import { sweptOf } from '../core/runner/sweep/control-variants.ts';
 import { Sweep } from '../core/runner/sweep/sweep.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
@@ -10,6 +10,8 @@ import type { UncheckedProperty } from '../core/verdicts/unchecked.ts';
 import { isUnreliable, worstVerdict } from '../core/verdicts/verdicts.ts';
 import { findReports } from '../io/files.ts';
 import { labelOf } from '../report/label.ts';
+import { eachSeed, ownSeedsOf, seedsInWords, selectSeeds } from './jobs/seeds/seeds.ts';
+import type { ScenarioSource, Subject } from './jobs/subject.ts';
 import { forSweep, type Selection, selectScenarios, withSubjects } from './load/select.ts';
 import type { CommonOptions } from './options.ts';
 import { reopenReport, resultOf, storedMetricsOf, withRecordedOverrides, withRelease } from './reopen-report.ts';
@@ -26,10 +28,8 @@ import { restored } from './store/secrets/stored-sources.ts';
 import { subjectWith } from './sweeps/find-threshold.ts';
 import { isOfOtherRelease, secondLookAt } from './sweeps/other-release.ts';
 import { withNote } from './sweeps/with-note.ts';
-import { eachSeed, ownSeedsOf, seedsInWords, selectSeeds } from './workers/jobs/seeds/seeds.ts';
-import type { ScenarioSource, Subject } from './workers/jobs/subject.ts';
-import { withPool } from './workers/pool/pool.ts';
-import { Stop } from './workers/pool/stop.ts';
+import { withPool } from './workers/pool.ts';
+import { Stop } from './workers/stop.ts';
 
 /** Options of `merge`. */
 export interface MergeOptions extends Pick<CommonOptions, 'signal' | 'pool' | 'onWarning' | 'painter'> {

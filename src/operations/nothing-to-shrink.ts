@@ -2,7 +2,7 @@
 
 import { invocation } from '../core/base/text/commands.ts';
 import { UsageError } from '../core/options/usage-error.ts';
-import type { ExpectationResult, RunResult, ScenarioResult } from '../core/runner/result.ts';
+import type { ExpectationResult, RunResult, ScenarioResult } from '../core/runner/scenario-result.ts';
 import { resultOfSeed } from '../core/runner/sweep/sweep.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 import { reproduceLines } from '../report/missed-period.ts';

@@ -1,10 +1,10 @@
 import { UsageError } from '../core/options/usage-error.ts';
 import type { Painter } from '../report/painter.ts';
+import { atLeastOne } from './jobs/seeds/seeds.ts';
 import type { ChangeOptions } from './load/changes.ts';
 import { parseDuration } from './load/duration.ts';
-import { atLeastOne } from './workers/jobs/seeds/seeds.ts';
-import { cpuLimit } from './workers/pool/cpu-limit.ts';
-import type { WorkerPool } from './workers/pool/pool.ts';
+import { cpuLimit } from './workers/cpu-limit.ts';
+import type { WorkerPool } from './workers/pool.ts';
 
 /**
  * Receives a warning in the form that the command line would print. If `isPainted` is true, the text may contain colour

@@ -1,12 +1,13 @@
 import { version as thisVersion } from '../core/base/version.ts';
 import type { Metric } from '../core/metrics/metric.ts';
 import { UsageError } from '../core/options/usage-error.ts';
-import type { ScenarioResult } from '../core/runner/result.ts';
+import { deniedWarnings } from '../core/runner/facts/facts.ts';
+import type { ScenarioResult } from '../core/runner/scenario-result.ts';
 import { Sweep } from '../core/runner/sweep/sweep.ts';
-import { deniedWarnings } from '../core/runner/verdict/facts.ts';
 import { scenarioVerdict, worstVerdict } from '../core/verdicts/verdicts.ts';
 import { bundledPaths } from '../io/bundled-paths.ts';
 import { labelOf } from '../report/label.ts';
+import type { Changes, Subject } from './jobs/subject.ts';
 import { readSources } from './load/load.ts';
 import { InvalidScenarioError, type Selection, selectScenarios } from './load/select.ts';
 import { hashOfDocument, type Origin } from './store/formats/identity.ts';
@@ -19,7 +20,6 @@ import { namesOf } from './store/migrations/names.ts';
 import { needsMigration } from './store/migrations/scenarios/steps.ts';
 import { restoredFlags } from './store/secrets/stored-sources.ts';
 import { howToSupply } from './store/secrets/variable-flags.ts';
-import type { Changes, Subject } from './workers/jobs/subject.ts';
 
 const HINT =
   'The report of an unsharded sweep does not include its scenario files. Run this command in the directory and at the commit where the sweep ran.';

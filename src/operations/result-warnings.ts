@@ -1,5 +1,5 @@
 import { withoutSecrets } from '../core/base/text/secrets.ts';
-import type { ScenarioResult } from '../core/runner/result.ts';
+import type { ScenarioResult } from '../core/runner/scenario-result.ts';
 import { labelOf } from '../report/label.ts';
 import { diagnosticText } from '../report/terminal/verdict.ts';
 import type { OnWarning } from './options.ts';

@@ -1,6 +1,6 @@
 import { withoutSecrets } from '../core/base/text/secrets.ts';
 import { version } from '../core/base/version.ts';
-import type { RunResult, ScenarioResult, Verdict } from '../core/runner/result.ts';
+import type { RunResult, ScenarioResult, Verdict } from '../core/runner/scenario-result.ts';
 import { comparedVerdict, hasCounterexample } from '../core/verdicts/verdicts.ts';
 import { nothingIn } from '../io/files.ts';
 import type { FailureDetail } from '../report/failure.ts';
@@ -11,7 +11,7 @@ import type { ScenarioInput } from './load/select.ts';
 import { passOnWarnings } from './result-warnings.ts';
 import { type PreparedSweep, type SweepOptions, withSweep } from './sweep.ts';
 import { discardingStore } from './sweeps/run-spool.ts';
-import type { Stop, StopReason } from './workers/pool/stop.ts';
+import type { Stop, StopReason } from './workers/stop.ts';
 
 /** Options of `run`. */
 export interface RunOptions extends SweepOptions {

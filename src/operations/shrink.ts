@@ -6,17 +6,17 @@ import { forwardSlashes } from '../io/files.ts';
 import { asyncProgramsOf } from '../programs/index.ts';
 import { shrunkComment, shrunkLines } from '../report/counterexample/shrunk.ts';
 import type { Shrunk, StopName } from '../report/results/shrinking.ts';
+import { atLeastOne } from './jobs/seeds/seeds.ts';
+import { shrunkDocument } from './jobs/shrink/shrink-job.ts';
+import type { Subject } from './jobs/subject.ts';
 import { chooseRun, type OneRun, type SeedChoice } from './load/failing-seed.ts';
 import type { ScenarioInput } from './load/select.ts';
 import { nothingToShrink } from './nothing-to-shrink.ts';
 import { budgetMsOf, type TimeBudget } from './options.ts';
 import { writeRegression } from './store/formats/regression-file.ts';
-import { atLeastOne } from './workers/jobs/seeds/seeds.ts';
-import { shrunkDocument } from './workers/jobs/shrink/shrink-job.ts';
-import type { Subject } from './workers/jobs/subject.ts';
-import { basicJobs } from './workers/pool/jobs.ts';
-import { type WorkerPool, withPool } from './workers/pool/pool.ts';
-import { Stop, type StopReason } from './workers/pool/stop.ts';
+import { basicJobs } from './workers/jobs.ts';
+import { type WorkerPool, withPool } from './workers/pool.ts';
+import { Stop, type StopReason } from './workers/stop.ts';
 
 /** Options of `shrink`. */
 export interface ShrinkOptions extends SeedChoice {

@@ -1,7 +1,9 @@
 import { getHeapStatistics } from 'node:v8';
-import type { RunResult, ScenarioResult } from '../core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../core/runner/scenario-result.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 import { countSeeds } from '../core/scenario/sections/seeds.ts';
+import { atLeastOne, type Shard, selectSeeds } from './jobs/seeds/seeds.ts';
+import type { Changes } from './jobs/subject.ts';
 import { parseChanges } from './load/changes.ts';
 import { type Filter, type FilterOptions, filterOf } from './load/filter.ts';
 import { forSweep, type ScenarioInput, type Selection, type SelectOptions, selectScenarios } from './load/select.ts';
@@ -12,10 +14,8 @@ import { type RunPlan, runScenarios, type SweepOutcome } from './sweeps/run-scen
 import { discardingStore } from './sweeps/run-spool.ts';
 import { shardOf } from './sweeps/shard.ts';
 import { planSweeps, runPlanned } from './sweeps/sweep-plan.ts';
-import { atLeastOne, type Shard, selectSeeds } from './workers/jobs/seeds/seeds.ts';
-import type { Changes } from './workers/jobs/subject.ts';
-import { WorkerPool } from './workers/pool/pool.ts';
-import { Stop, type StopReason } from './workers/pool/stop.ts';
+import { WorkerPool } from './workers/pool.ts';
+import { Stop, type StopReason } from './workers/stop.ts';
 
 /** The progress of a sweep. */
 export interface RunProgress {

@@ -7,13 +7,13 @@ import { worstVerdict } from '../core/verdicts/verdicts.ts';
 import { findFiles, nothingIn } from '../io/files.ts';
 import { codeLabelOf, labelOf } from '../report/label.ts';
 import type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.ts';
+import type { ScenarioSource } from './jobs/subject.ts';
 import { parseChanges } from './load/changes.ts';
 import { fixFile } from './load/fix-file.ts';
 import { loadSource, readSources } from './load/load.ts';
 import { pathOrSource, type ScenarioInput } from './load/select.ts';
 import type { CommonOptions } from './options.ts';
 import { withMigratedRegression } from './store/formats/stored-scenario.ts';
-import type { ScenarioSource } from './workers/jobs/subject.ts';
 
 /** Options of `validate`. */
 export interface ValidateOptions extends Omit<CommonOptions, 'signal' | 'pool'> {

@@ -2,7 +2,7 @@ import { type Bound, instant, span } from '../core/base/text/quantities.ts';
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../core/faults/describe-fault.ts';
 import { faultNamed } from '../core/faults/traits.ts';
 import { lengthOf } from '../core/metrics/timeline/periods.ts';
-import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../core/runner/result.ts';
+import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../core/runner/scenario-result.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 import type { Decisive, WeakestCrash } from './results/shrinking.ts';
 import { printable, wrap } from './terminal/text.ts';

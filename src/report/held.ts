@@ -2,7 +2,7 @@
 
 import { displayLabel } from '../core/base/text/names.ts';
 import { plural } from '../core/base/text/quantities.ts';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/scenario-result.ts';
 
 const MOST_NAMED = 2;
 

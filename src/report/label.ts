@@ -2,7 +2,7 @@ import { printable } from '../core/base/text/display.ts';
 import { isAssertion } from '../core/base/text/names.ts';
 import { capabilitiesOf } from '../core/plugin/capabilities-of.ts';
 import type { Plugin } from '../core/runner/plugin.ts';
-import type { ExpectationResult } from '../core/runner/result.ts';
+import type { ExpectationResult } from '../core/runner/scenario-result.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 
 /** Returns a scenario's display name including its variant, such as `raft-sizes[slow,nodes=3]`. */

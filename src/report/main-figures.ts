@@ -14,7 +14,7 @@ import { MISTAKES } from '../core/metrics/protocol/detectors.ts';
 import { MESSAGE_RATE } from '../core/metrics/protocol/message-rate.ts';
 import { isOnlyShown } from '../core/metrics/statistics/bounds.ts';
 import { percentileOf, percentOf } from '../core/metrics/statistics/statistics.ts';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/scenario-result.ts';
 import type { MetricExpectation } from '../core/scenario/scenario.ts';
 import { metricFigure, statisticFigure } from './metric-figures.ts';
 import { LEAST_SAMPLES } from './terminal/percentiles.ts';

@@ -8,7 +8,7 @@ import { measuredLengthOf, type Sample } from '../core/metrics/metric.ts';
 import { metricsOf } from '../core/metrics/registry.ts';
 import { boundsOn } from '../core/metrics/statistics/bounds.ts';
 import type { MeasuredPeriod } from '../core/metrics/timeline/periods.ts';
-import type { RunResult } from '../core/runner/result.ts';
+import type { RunResult } from '../core/runner/scenario-result.ts';
 import type { Scenario } from '../core/scenario/scenario.ts';
 import { isWorkedExample } from './traces/trace-setting.ts';
 

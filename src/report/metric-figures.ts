@@ -9,7 +9,7 @@ import {
 } from '../core/base/text/quantities.ts';
 import { boundsOn } from '../core/metrics/statistics/bounds.ts';
 import type { StatisticName, Statistics } from '../core/metrics/statistics/statistics.ts';
-import type { ScenarioResult } from '../core/runner/result.ts';
+import type { ScenarioResult } from '../core/runner/scenario-result.ts';
 
 type Measured = Pick<ScenarioResult, 'scenario' | 'metrics'>;
 

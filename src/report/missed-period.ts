@@ -2,7 +2,7 @@
 
 import { asSeconds } from '../core/base/text/written-durations.ts';
 import type { MeasuredPeriod } from '../core/metrics/timeline/periods.ts';
-import type { ExpectationResult, ScenarioResult } from '../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../core/runner/scenario-result.ts';
 import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.ts';
 import { reproduceCommand } from './reproduce.ts';
 import { hang, wrap } from './terminal/text.ts';

@@ -1,6 +1,6 @@
 import { asInvoked, replayCommand, replayFileCommand } from '../core/base/text/commands.ts';
 import { INLINE_FILE } from '../core/base/text/names.ts';
-import type { ScenarioResult } from '../core/runner/result.ts';
+import type { ScenarioResult } from '../core/runner/scenario-result.ts';
 
 /**
  * Returns the shell command that reproduces a seed. This is normally `replay`, but a nondeterministic seed needs a

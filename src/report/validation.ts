@@ -1,5 +1,5 @@
 import { visible } from '../core/base/text/display.ts';
-import type { Verdict } from '../core/runner/result.ts';
+import type { Verdict } from '../core/runner/scenario-result.ts';
 import type { Problem } from '../core/scenario/text/problem.ts';
 import type { Painter } from './painter.ts';
 import type { CommandReport, ReportCase } from './reporters/command-report.ts';

@@ -1,6 +1,6 @@
 import { afterAll } from 'vitest';
 import type { HuntOptions, RunOptions, WorkerPool } from '../../src/api/node/index.ts';
-import type { RunResult } from '../../src/core/runner/result.ts';
+import type { RunResult } from '../../src/core/runner/scenario-result.ts';
 import { library } from './built.ts';
 
 /** One worker for the enclosing file or suite, so that V8 optimises the simulator only once. */

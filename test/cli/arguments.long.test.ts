@@ -4,8 +4,8 @@ import { type CommandOutcome, exitCodeOf } from '../../src/cli/exit-code.ts';
 import { parseReporters } from '../../src/cli/output/reporters.ts';
 import { UsageError } from '../../src/core/options/usage-error.ts';
 import { countSeeds } from '../../src/core/scenario/sections/seeds.ts';
+import { eachSeed, parseShard, selectSeeds } from '../../src/operations/jobs/seeds/seeds.ts';
 import { parseOverride } from '../../src/operations/load/parse-override.ts';
-import { eachSeed, parseShard, selectSeeds } from '../../src/operations/workers/jobs/seeds/seeds.ts';
 
 const own = [{ first: 1, last: 200 }];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.ts';
+import { catalogue } from '../../src/cli/commands/explain/catalogue.ts';
 import { protocols } from '../../src/protocols/registry.ts';
 
 const entries = catalogue();

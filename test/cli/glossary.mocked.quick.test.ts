@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { catalogue, kinds } from '../../src/cli/catalogue.ts';
-import { explainCommand } from '../../src/cli/commands/explain.ts';
+import { catalogue, kinds } from '../../src/cli/commands/explain/catalogue.ts';
+import { explainCommand } from '../../src/cli/commands/explain/command.ts';
+import { glossaryTerms } from '../../src/cli/commands/explain/glossary.ts';
 import { listCommand } from '../../src/cli/commands/list.ts';
-import { glossaryTerms } from '../../src/cli/glossary.ts';
 import { print } from '../../src/cli/output/terminal.ts';
 import type { UsageError } from '../../src/core/options/usage-error.ts';
 import { allKinds } from '../../src/core/runner/diagnostics/registry.ts';

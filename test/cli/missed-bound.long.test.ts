@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runSeed } from '../../src/core/runner/run.ts';
 import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
-import { explainMissedBound, whatWasMissed } from '../../src/operations/workers/jobs/explain/missed-bound.ts';
+import { explainMissedBound, whatWasMissed } from '../../src/operations/jobs/explain/missed-bound.ts';
 import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 /** Returns the explanation of a bound that one seed missed. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sweepWarnings } from '../../src/cli/sweep/sweep-warnings.ts';
+import { sweepWarnings } from '../../src/cli/commands/run/sweep-warnings.ts';
 import { scenarioOf } from '../core/runner/scenario-of.ts';
 
 const scenario = scenarioOf('nodes: 3');

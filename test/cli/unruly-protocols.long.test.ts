@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { seedsInWords } from '../../src/operations/workers/jobs/seeds/seeds.ts';
+import { seedsInWords } from '../../src/operations/jobs/seeds/seeds.ts';
 import { binary, splitbrain, temporaryDirectory } from './binary.ts';
 
 /** The watchdog counts CPU time, so this limit holds on a busy machine too. */

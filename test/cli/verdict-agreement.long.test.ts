@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { Verdict } from '../../src/core/runner/result.ts';
+import type { Verdict } from '../../src/core/runner/scenario-result.ts';
 import { sweep } from '../../src/tools/lessons/sweep.ts';
 import { scenariosOf } from '../../src/tools/lessons/witness.ts';
 import { record } from '../../web/simulation/record.ts';

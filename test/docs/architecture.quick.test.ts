@@ -14,12 +14,13 @@ it('the reading path names only files and folders that exist', () => {
   expect(paths.filter((path) => !existsSync(join(root, 'src', path)))).toEqual([]);
 });
 
-it('each step of the reading path starts at functions that its file defines', () => {
+it('each step of the reading path starts at names that its file defines', () => {
   const steps = [...readingPath.matchAll(/^\|\d+\|`(.+?)`\|(.+?)\|/gm)];
   expect(steps.length).toBeGreaterThanOrEqual(10);
   for (const [, file, names] of steps) {
     const source = readFileSync(join(root, 'src', file!), 'utf8');
-    const isDefined = (name: string) => new RegExp(`^(  (private )?\\*?|.*function\\*? )${name}\\(`, 'm').test(source);
+    const isDefined = (name: string) =>
+      new RegExp(`^(  (private )?\\*?|.*(function\\*?|class) )${name}[(< ]`, 'm').test(source);
     expect(
       quotedIn(names!).filter((name) => !isDefined(name)),
       file,

@@ -1,4 +1,4 @@
-import { glossary } from '../../src/cli/glossary.ts';
+import { glossary } from '../../src/cli/commands/explain/glossary.ts';
 import { livenessProperties } from '../../src/core/checkers/liveness/registry.ts';
 import { genericProperties } from '../../src/core/checkers/registry.ts';
 import { metricsOf } from '../../src/core/metrics/registry.ts';

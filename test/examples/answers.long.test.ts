@@ -6,10 +6,10 @@ import { artifactOf } from '../../src/operations/store/formats/artifact-document
 import { compareWithArtifact } from '../../src/operations/store/formats/artifact-match.ts';
 import { wordsOf } from '../../src/report/counterexample/counterexample.ts';
 import { notationOf } from '../../src/report/counterexample/notation.ts';
-import { acceptorsAsText } from '../../src/report/figures/acceptor-text.ts';
-import { storyOf } from '../../src/report/figures/story.ts';
 import { effectsOf } from '../../src/report/narration/effects.ts';
 import { keyMoments } from '../../src/report/narration/summary.ts';
+import { acceptorsAsText } from '../../src/report/slides/acceptor-text.ts';
+import { storyOf } from '../../src/report/slides/story.ts';
 import { AN_OUTCOME } from '../../src/tools/explore/search/search-goal.ts';
 import { bySteps, explore } from '../tools/explore/explore.ts';
 import { answerTo, example, logs, outcomesOf } from './example.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runSeed } from '../../src/core/runner/run.ts';
 import { resultOfSeed } from '../../src/core/runner/sweep/sweep.ts';
 import { defaultRegistry } from '../../src/operations/default-registry.ts';
-import { parseRanges, parseSeed } from '../../src/operations/workers/jobs/seeds/seeds.ts';
+import { parseRanges, parseSeed } from '../../src/operations/jobs/seeds/seeds.ts';
 import { protocols } from '../../src/protocols/registry.ts';
 import { keyMoments } from '../../src/report/narration/summary.ts';
 import { HandsOnSession, takeoverAt } from '../../src/tools/explore/interactive/hands-on.ts';

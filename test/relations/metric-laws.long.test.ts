@@ -3,7 +3,7 @@ import { type Laws, lawsOf } from '../../src/core/metrics/laws.ts';
 import type { Metric } from '../../src/core/metrics/metric.ts';
 import { metricsOf } from '../../src/core/metrics/registry.ts';
 import { intervalOf, unpairedDifference } from '../../src/core/metrics/statistics/difference.ts';
-import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import type { ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { swept, systems } from './systems.ts';
 
 /** The metrics that obey a law and have samples in all the results. */

@@ -3,8 +3,8 @@
 // detector have no clients, so `conformance/planted-bugs` already runs them without requests.
 import { describe, expect, it } from 'vitest';
 import type { BugDefinition } from '../../src/core/protocol/definition.ts';
-import type { RunResult } from '../../src/core/runner/result.ts';
 import { runSeed } from '../../src/core/runner/run.ts';
+import type { RunResult } from '../../src/core/runner/scenario-result.ts';
 import type { Scenario } from '../../src/core/scenario/scenario.ts';
 import { protocols } from '../../src/protocols/registry.ts';
 import { galleryOf, load } from '../protocols/conformance/subjects.ts';

@@ -1,9 +1,9 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.ts';
 import { writeCheckReports } from '../../src/cli/commands/check/check-output.ts';
+import { catalogue } from '../../src/cli/commands/explain/catalogue.ts';
 import { parseReporters } from '../../src/cli/output/reporters.ts';
 import { Reporting } from '../../src/cli/output/reporting.ts';
-import { Stop } from '../../src/operations/workers/pool/stop.ts';
+import { Stop } from '../../src/operations/workers/stop.ts';
 import { plainPainter, type Reporter, reporters } from '../../src/report/index.ts';
 import { failed, leaderCrash, passed, runOf } from './fixtures.ts';
 

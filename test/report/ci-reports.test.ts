@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../src/core/runner/result.ts';
+import type { ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { githubReport } from '../../src/report/reporters/github.ts';
 import { junitReport } from '../../src/report/reporters/junit.ts';
 import { markdownReport } from '../../src/report/reporters/markdown.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { chalkPainter, defaultReport, diagnose, type FailureDetail, plainPainter } from '../../src/report/index.ts';
 import { widthOf } from '../../src/report/terminal/text.ts';
 import {

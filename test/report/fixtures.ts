@@ -10,7 +10,7 @@ import type {
   Sample,
   ScenarioResult,
   TraceRow,
-} from '../../src/core/runner/result.ts';
+} from '../../src/core/runner/scenario-result.ts';
 import { Evidence } from '../../src/core/runner/sweep/evidence.ts';
 import type { Scenario } from '../../src/core/scenario/scenario.ts';
 import type { Distribution } from '../../src/core/sim/random/distribution.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import schema from '../../schema/report.json' with { type: 'json' };
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { CHECK_KINDS } from '../../src/core/verdicts/unchecked.ts';
 import { jsonReport, reportDocument } from '../../src/report/index.ts';
 import { jsonReportChunks } from '../../src/report/reporters/json.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOutage, RunResult } from '../../src/core/runner/result.ts';
+import type { ClientOutage, RunResult } from '../../src/core/runner/scenario-result.ts';
 import { defaultReport, plainPainter } from '../../src/report/index.ts';
 import { swept } from '../relations/systems.ts';
 import { resultOf, runOf } from './fixtures.ts';

@@ -1,5 +1,5 @@
-import type { ScenarioResult } from '../../src/core/runner/result.ts';
 import { runSeed } from '../../src/core/runner/run.ts';
+import type { ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
 import { scenariosOf } from '../core/runner/scenario-of.ts';
 

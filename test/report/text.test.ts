@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { harmless, jsonText, visibleLines } from '../../src/core/base/text/display.ts';
-import type { RunResult } from '../../src/core/runner/result.ts';
+import type { RunResult } from '../../src/core/runner/scenario-result.ts';
 import { FaultFreeResponses } from '../../src/core/runner/sweep/fault-free-responses.ts';
 import {
   cut,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../src/core/runner/result.ts';
+import type { TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { Evidence } from '../../src/core/runner/sweep/evidence.ts';
 import { statesTable } from '../../src/report/counterexample/states.ts';
 import { formatTimeline, narrate, plainPainter, quoted, reproduceCommand } from '../../src/report/index.ts';

@@ -1,10 +1,10 @@
 // A report claims only what its runs show.
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../src/cli/catalogue.ts';
-import type { RunResult, ScenarioResult } from '../../src/core/runner/result.ts';
+import { catalogue } from '../../src/cli/commands/explain/catalogue.ts';
+import { codeWarning, withFacts } from '../../src/core/runner/facts/seed-facts.ts';
 import { runSeed } from '../../src/core/runner/run.ts';
+import type { RunResult, ScenarioResult } from '../../src/core/runner/scenario-result.ts';
 import { Sweep } from '../../src/core/runner/sweep/sweep.ts';
-import { codeWarning, withFacts } from '../../src/core/runner/verdict/seed-facts.ts';
 import type { Scenario } from '../../src/core/scenario/scenario.ts';
 import { protocols } from '../../src/protocols/registry.ts';
 import { plainPainter } from '../../src/report/painter.ts';

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CORE, checkImports, findCircle, LAYERS } from './layers.ts';
 import { adviseEntries, ENTRIES, loadedWith } from './programs.ts';
@@ -23,6 +23,20 @@ describe('the sources', () => {
   ])('have exactly the listed folders in %s', (folder, names) => {
     expect(readdirSync(new URL(folder, root)).filter((name) => !name.startsWith('.'))).toEqual(names.toSorted());
   });
+});
+
+it('the scripts, which the compiler does not check, import only sources that exist', () => {
+  const paths = readdirSync(new URL('scripts', root)).filter((name) => name.endsWith('.js'));
+  const scripts = paths.map((name) => ({
+    path: `scripts/${name}`,
+    text: readFileSync(new URL(`scripts/${name}`, root), 'utf8'),
+  }));
+  const targets = scripts
+    .flatMap(importsOf)
+    .map(({ target }) => target)
+    .filter((target) => target.endsWith('.ts'));
+  expect(targets.length).toBeGreaterThan(10);
+  expect(targets.filter((target) => !existsSync(new URL(target, root)))).toEqual([]);
 });
 
 describe('the entries of programs/', () => {
@@ -65,9 +79,9 @@ describe('the rules', () => {
     ['core/sim/a.ts', "import 'yaml';"],
     ['core/attic/a.ts', ''],
     ['attic/a.ts', ''],
-    ['report/a.ts', "import type { Job } from '../operations/workers/jobs/job.ts';"],
+    ['report/a.ts', "import type { Job } from '../operations/jobs/job.ts';"],
     ['operations/a.ts', "import { hunt } from '../tools/hunt/node/index.ts';"],
-    ['operations/workers/jobs/a.ts', "import { Stop } from '../pool/stop.ts';"],
+    ['operations/jobs/a.ts', "import { Stop } from '../workers/stop.ts';"],
     ['tools/hunt/node/a.ts', "import { warn } from '../../../cli/output/terminal.ts';"],
     ['tools/hunt/a.ts', "import { hunt } from './node/index.ts';"],
     ['tools/hunt/a.ts', "import { compare } from '../compare/compare.ts';"],
@@ -82,7 +96,7 @@ describe('the rules', () => {
     ['programs/index.ts', "export { launcher } from './external/node/launcher.ts';"],
     ['operations/a.ts', "const host = await import('../programs/async/node/load.ts');"],
     ['operations/a.ts', "import { GapWatch } from '../programs/checks/gaps.ts';"],
-    ['operations/workers/jobs/a.ts', "import { bundle } from '../../../programs/node.ts';"],
+    ['operations/jobs/a.ts', "import { bundle } from '../../programs/node.ts';"],
   ])('reject %s: %s', (path, text) => {
     expect(checkImports({ path: `src/${path}`, text })).toHaveLength(1);
   });
@@ -94,7 +108,7 @@ describe('the rules', () => {
     ['core/checkers/a.ts', "import type { World } from '../sim/world.ts';"],
     ['protocols/consensus/raft/a.ts', "import { Node } from '../../../core/sim/node.ts';"],
     ['operations/a.ts', "import { bundle } from '../programs/node.ts';"],
-    ['operations/workers/jobs/a.ts', "import { defaultRegistry } from '../../../programs/index.ts';"],
+    ['operations/jobs/a.ts', "import { defaultRegistry } from '../../programs/index.ts';"],
     ['tools/labs/node/a.ts', "import { explore } from '../../explore/node/index.ts';"],
     ['cli/a.ts', "const { run } = await import('../core/runner/run.ts');"],
   ])('allow %s: %s', (path, text) => {

@@ -38,7 +38,7 @@ export function directoryOf(path: string): string {
 
 const NEEDS_NODE = /^src\/((io|operations|cli|tools\/maelstrom|api\/testing|.+\/node)\/|programs\/node\.ts)/;
 /** A page also loads scenarios, runs jobs and opens stored files. */
-const PORTABLE = /^src\/operations\/(default-registry\.ts|workers\/jobs\/|store\/migrations\/)/;
+const PORTABLE = /^src\/operations\/(default-registry\.ts|jobs\/|store\/migrations\/)/;
 
 /** Returns where a file may run: anywhere, or only in Node. */
 export function runtimeOf(path: string): 'portable' | 'node' {

@@ -186,7 +186,7 @@ describe('the other rules', () => {
     ]) {
       expect(lines(checkNodeImports, path, text)).toEqual([1]);
     }
-    for (const path of ['src/cli/a.ts', 'src/operations/workers/pool/pool.ts']) {
+    for (const path of ['src/cli/a.ts', 'src/operations/workers/pool.ts']) {
       expect(lines(checkNodeImports, path, text)).toEqual([]);
     }
   });

@@ -5,9 +5,9 @@ import { blank, directoryOf, type Finding, lineAt, type Source } from './source.
 /** The files that describe observations of nodes. */
 const observations = [
   'src/report/player/',
-  ...['src/core/sim/', 'src/report/counterexample/', 'src/report/argument/', 'src/report/diagnosis/'],
+  ...['src/core/sim/', 'src/report/counterexample/', 'src/report/counterexample/short/', 'src/report/diagnosis/'],
   'src/report/processes/',
-  ...['src/report/narration/', 'src/report/figures/', 'src/report/traces/sequence.ts'],
+  ...['src/report/narration/', 'src/report/slides/', 'src/report/traces/sequence.ts'],
   ...[
     'src/core/runner/recording/trace-recorder.ts',
     'src/core/models/durable-writes.ts',
@@ -42,7 +42,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   // A message to a worker, or the outcome of a job.
   stop: ['src/tools/explore/node/', 'src/operations/'],
   // A section of a scenario.
-  disk: ['src/operations/store/corpus/signature.ts', 'src/core/scenario/', 'src/operations/workers/jobs/shrink/'],
+  disk: ['src/operations/store/corpus/signature.ts', 'src/core/scenario/', 'src/operations/jobs/shrink/'],
   // A fault's target, and also an ordinary word.
   link: ['src/'],
   message: ['src/'],

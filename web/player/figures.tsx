@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Figure } from '../../src/report/figures/figures.ts';
+import type { Figure } from '../../src/report/slides/figures.ts';
 import { download } from './download.ts';
 import { askFigures } from './simulator.ts';
 import * as state from './state.ts';

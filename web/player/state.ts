@@ -1,6 +1,6 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Figure } from '../../src/report/figures/figures.ts';
 import type { Order } from '../../src/report/page/opening.ts';
+import type { Figure } from '../../src/report/slides/figures.ts';
 import {
   type Animation,
   type Cause,

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { ExpectationResult, Verdict } from '../../src/core/runner/result.ts';
+import type { ExpectationResult, Verdict } from '../../src/core/runner/scenario-result.ts';
 
 type CheckVerdict = ExpectationResult['verdict'];
 

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../src/core/runner/result.ts';
+import type { TraceRow } from '../../src/core/runner/scenario-result.ts';
 
 /** Converts trace rows to columns, and pairs each sent message with its delivery or drop. */
 export function columnsOf(rows: readonly TraceRow[], numberOf: ReadonlyMap<string, number>) {

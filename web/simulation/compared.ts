@@ -1,5 +1,5 @@
 import type { PicturedMessage } from '../../src/core/protocol/picture.ts';
-import type { TraceRow } from '../../src/core/runner/result.ts';
+import type { TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { startsHandler } from '../../src/report/counterexample/trace-context.ts';
 import type { ComparedEntry } from '../animation.ts';
 

@@ -1,4 +1,4 @@
-import type { RunViolation, TraceRow } from '../../src/core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { operationInWords } from '../../src/report/counterexample/narrate.ts';
 import { valueInWords } from '../../src/report/counterexample/states.ts';
 import type { Operation } from '../animation.ts';

@@ -1,5 +1,5 @@
 import { faultNamed } from '../../src/core/faults/traits.ts';
-import type { TraceRow } from '../../src/core/runner/result.ts';
+import type { TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { startsStep } from '../../src/report/diagnosis/step.ts';
 import { byName } from '../../src/report/faults-in-words.ts';
 import type { RecordedRun } from '../../src/report/page/recorded-run.ts';

@@ -1,6 +1,6 @@
 import { UsageError } from '../../src/core/options/usage-error.ts';
 import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
-import type { ScenarioResult, Verdict } from '../../src/core/runner/result.ts';
+import type { ScenarioResult, Verdict } from '../../src/core/runner/scenario-result.ts';
 import { commandVerdict } from '../../src/core/verdicts/verdicts.ts';
 import { labelOf } from '../../src/report/label.ts';
 import { statisticFigure } from '../../src/report/metric-figures.ts';

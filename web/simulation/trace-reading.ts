@@ -1,5 +1,5 @@
 import { faultNamed } from '../../src/core/faults/traits.ts';
-import type { RunViolation, TraceRow } from '../../src/core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { wordsOf } from '../../src/report/counterexample/counterexample.ts';
 import { notationOf } from '../../src/report/counterexample/notation.ts';
 import { stallStartOf } from '../../src/report/diagnosis/stall-start.ts';

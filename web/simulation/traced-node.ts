@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../src/core/runner/result.ts';
+import type { TraceRow } from '../../src/core/runner/scenario-result.ts';
 import { Recording } from '../../src/report/player/recording.ts';
 import { fileRecordOf, undoneIn } from '../../src/report/processes/file-records.ts';
 import type { Actor } from '../animation.ts';

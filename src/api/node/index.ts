@@ -8,7 +8,7 @@
 import '../../programs/index.ts';
 
 export { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
-export { reloadProtocols } from '../../io/load-settings.ts';
+export { reloadProtocols } from '../../io/process-state.ts';
 export { type InlineScenario, InvalidScenarioError, type ScenarioInput } from '../../operations/load/select.ts';
 export type { MergeOptions } from '../../operations/merge.ts';
 export type { CommonOptions, TimeBudget } from '../../operations/options.ts';
@@ -16,8 +16,8 @@ export type { RunOptions, RunReport, ScenarioSummary } from '../../operations/ru
 export type { ShrinkOptions, ShrinkResult, SmallestScenario } from '../../operations/shrink.ts';
 export type { RunProgress } from '../../operations/sweep.ts';
 export type { ValidateOptions } from '../../operations/validate.ts';
-export { type PoolOptions, WorkerPool } from '../../operations/workers/pool/pool.ts';
-export type { StopReason } from '../../operations/workers/pool/stop.ts';
+export { type PoolOptions, WorkerPool } from '../../operations/workers/pool.ts';
+export type { StopReason } from '../../operations/workers/stop.ts';
 export type { Comparison, MetricComparison, ScenarioComparison } from '../../report/results/comparison.ts';
 export type { ValidatedFile, ValidationProblem, ValidationResult } from '../../report/validation.ts';
 export type { CheckHistoryOptions, CheckHistoryReport, HistoryResult } from '../../tools/check/node/index.ts';

@@ -1,7 +1,7 @@
 /** The entry point of a worker process. */
 
-import { basicJobs } from '../../operations/workers/pool/jobs.ts';
-import { serveJobs } from '../../operations/workers/pool/worker.ts';
+import { basicJobs } from '../../operations/workers/jobs.ts';
+import { serveJobs } from '../../operations/workers/worker.ts';
 import { checkJobs } from '../../tools/check/node/jobs.ts';
 import { exploreJobs } from '../../tools/explore/node/jobs.ts';
 import { huntJobs } from '../../tools/hunt/node/jobs.ts';

@@ -1,5 +1,5 @@
 import { withoutSecrets } from '../../core/base/text/secrets.ts';
-import type { Diagnostic } from '../../core/runner/result.ts';
+import type { Diagnostic } from '../../core/runner/scenario-result.ts';
 import { isShownAfterPass } from '../../report/reporters/gate.ts';
 import { diagnosticText } from '../../report/terminal/verdict.ts';
 

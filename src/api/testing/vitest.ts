@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { NothingSelected, UsageError } from '../../core/options/usage-error.ts';
-import type { Diagnostic } from '../../core/runner/result.ts';
+import type { Diagnostic } from '../../core/runner/scenario-result.ts';
 import { parseChanges } from '../../operations/load/changes.ts';
 import { applyFilter, filterOf } from '../../operations/load/filter.ts';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../../operations/load/select.ts';

@@ -89,7 +89,7 @@ function flagsOf(command: Command): readonly string[] {
 }
 
 async function namesOf(kind: string | null): Promise<readonly string[]> {
-  const { catalogue } = await import('../catalogue.ts');
+  const { catalogue } = await import('./explain/catalogue.ts');
   return catalogue().flatMap((entry) => (kind === null || entry.kind === kind ? [entry.name] : []));
 }
 
@@ -106,7 +106,7 @@ async function valuesOf(option: string, flags: string, command: string): Promise
 async function argumentsOf(command: string, word: string): Promise<readonly string[]> {
   if (command === 'completion') return Object.keys(SCRIPTS);
   if (command === 'explain') return namesOf(null);
-  if (command === 'list') return [...(await import('../catalogue.ts')).kinds, 'scenarios'];
+  if (command === 'list') return [...(await import('./explain/catalogue.ts')).kinds, 'scenarios'];
   // Bundled scenarios are suggested only after the user has typed a prefix, because hundreds of them would hide the
   // user's own files.
   if (!['run', 'replay', 'view', 'shrink', 'explore', 'validate', 'hunt'].includes(command) || word.length < 2)

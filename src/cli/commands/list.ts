@@ -6,10 +6,10 @@ import { bundledScenarios } from '../../operations/load/bundled-scenarios.ts';
 import { loadProtocol } from '../../operations/load/load-protocol.ts';
 import type { Painter } from '../../report/painter.ts';
 import { paragraph, widest } from '../../report/terminal/text.ts';
-import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { createPainter } from '../output/painter.ts';
 import { columnsOf, print } from '../output/terminal.ts';
+import { catalogue, type Entry, kinds, protocolsWith } from './explain/catalogue.ts';
 
 interface ListOptions {
   readonly json?: true;

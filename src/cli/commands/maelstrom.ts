@@ -6,9 +6,9 @@ import { challengeNamed, scenarioText, withScenarioFile } from '../../tools/mael
 import { type ScenarioFields, translate } from '../../tools/maelstrom/translate.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printFile, warn } from '../output/terminal.ts';
-import type { RecordReader } from '../sweep/recording.ts';
-import type { RunFlags } from '../sweep/run-flags.ts';
-import { runOnce } from './run-modes.ts';
+import type { RunFlags } from './run/flags.ts';
+import { runOnce } from './run/modes.ts';
+import type { RecordReader } from './run/recording.ts';
 
 interface SharedFlags extends RunFlags, LogFlags {
   readonly bin: string;

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { nearest } from '../../core/base/text/nearest.ts';
 import { metricsOf } from '../../core/metrics/registry.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/scenario-result.ts';
 import { findReports } from '../../io/files.ts';
 import { defaultRegistry } from '../../operations/default-registry.ts';
 import type { CheckedScenario } from '../../operations/store/formats/checked-scenario.ts';

@@ -1,6 +1,6 @@
 import { UsageError } from '../../core/options/usage-error.ts';
+import type { Shard } from '../../operations/jobs/seeds/seeds.ts';
 import { shardOf } from '../../operations/sweeps/shard.ts';
-import type { Shard } from '../../operations/workers/jobs/seeds/seeds.ts';
 import type { ReporterChoice } from '../output/reporters.ts';
 
 /** The flags that let `run` and `hunt` execute one shard of a larger job. */

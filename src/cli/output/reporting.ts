@@ -2,13 +2,13 @@ import { statSync } from 'node:fs';
 import { forStoring } from '../../core/base/text/commands.ts';
 import { withoutSecrets } from '../../core/base/text/secrets.ts';
 import { version } from '../../core/base/version.ts';
-import type { RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { hasCounterexample } from '../../core/verdicts/verdicts.ts';
 import { withoutHome } from '../../io/home.ts';
 import { appendTo, type Sink, writeChunks } from '../../io/sink.ts';
 import type { FurtherSeeds } from '../../operations/sweeps/further-seeds.ts';
-import type { Stop } from '../../operations/workers/pool/stop.ts';
+import type { Stop } from '../../operations/workers/stop.ts';
 import {
   type FailureDetail,
   type JsonObject,

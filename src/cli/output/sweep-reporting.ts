@@ -1,14 +1,14 @@
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { commandVerdict, gateVerdict } from '../../core/verdicts/verdicts.ts';
+import type { Changes, Subject } from '../../operations/jobs/subject.ts';
 import type { Selection } from '../../operations/load/select.ts';
 import type { Corpus } from '../../operations/store/corpus/corpus.ts';
 import type { Rerun } from '../../operations/store/corpus/rerun.ts';
 import type { ArtifactKeeper } from '../../operations/store/formats/artifact-keeper.ts';
 import type { Origin } from '../../operations/store/formats/identity.ts';
 import { furtherSeeds } from '../../operations/sweeps/further-seeds.ts';
-import type { Changes, Subject } from '../../operations/workers/jobs/subject.ts';
-import type { WorkerPool } from '../../operations/workers/pool/pool.ts';
-import { Stop } from '../../operations/workers/pool/stop.ts';
+import type { WorkerPool } from '../../operations/workers/pool.ts';
+import { Stop } from '../../operations/workers/stop.ts';
 import type { Provenance } from '../../report/reporters/json-report.ts';
 import type { CommandOutcome } from '../exit-code.ts';
 import { Reporting, type ReportingPlan } from './reporting.ts';

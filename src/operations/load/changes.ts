@@ -1,5 +1,5 @@
+import type { Changes } from '../jobs/subject.ts';
 import { withExportedValue, withLiteralValue } from '../store/secrets/variable-flags.ts';
-import type { Changes } from '../workers/jobs/subject.ts';
 import { parseOverride } from './parse-override.ts';
 
 /** Changes to a scenario, as given by `--set`, `--bug` and `--variant`. */

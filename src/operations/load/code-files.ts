@@ -5,7 +5,7 @@ import { isFile } from '../../io/files.ts';
 import { localModules } from '../../io/imports.ts';
 import { asyncProgramsOf, programWords } from '../../programs/index.ts';
 import { goSourcesOf } from '../../programs/node.ts';
-import type { Changes, ScenarioSource } from '../workers/jobs/subject.ts';
+import type { Changes, ScenarioSource } from '../jobs/subject.ts';
 import { programHomeOf } from './program-home.ts';
 
 /** The absolute paths of the code that a scenario names. */

@@ -14,7 +14,7 @@ import { readProperties } from '../../io/properties-file.ts';
 import { checkStartScript } from '../../io/start-script.ts';
 import { readText } from '../../io/text-file.ts';
 import { findPreset, presets } from '../../protocols/presets/index.ts';
-import type { ScenarioSource } from '../workers/jobs/subject.ts';
+import type { ScenarioSource } from '../jobs/subject.ts';
 
 /**
  * Reads the configuration files that the presets of a scenario, of its bases and of `--set` name.

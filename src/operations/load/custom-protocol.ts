@@ -6,7 +6,7 @@ import { ProtocolSourceError } from '../../core/protocol/check-source.ts';
 import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
 import { CustomProtocolError } from '../../io/custom-protocol-error.ts';
 import { asTyped } from '../../io/files.ts';
-import { userCode } from '../../io/load-settings.ts';
+import { userCode } from '../../io/process-state.ts';
 import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.ts';
 import { problemsOfDefinition } from './custom-definition.ts';
 import { withChangedModule } from './fixed-modules.ts';

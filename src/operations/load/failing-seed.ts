@@ -6,13 +6,13 @@ import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { changedBinaries, changedMachine } from '../../programs/index.ts';
 import { restoredRecord, reusableSearchPath } from '../../programs/node.ts';
+import { parseSeed } from '../jobs/seeds/seeds.ts';
+import type { Changes, Subject } from '../jobs/subject.ts';
 import type { CommonOptions } from '../options.ts';
 import type { Artifact } from '../store/formats/artifact.ts';
 import { rememberFlags } from '../store/secrets/find-secrets.ts';
 import { suppliesMaskedValue } from '../store/secrets/placeholders.ts';
 import { restored } from '../store/secrets/stored-sources.ts';
-import { parseSeed } from '../workers/jobs/seeds/seeds.ts';
-import type { Changes, Subject } from '../workers/jobs/subject.ts';
 import { parseChanges } from './changes.ts';
 import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.ts';
 

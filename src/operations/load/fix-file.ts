@@ -5,7 +5,7 @@ import type { Edit } from '../../core/scenario/fixes/fix.ts';
 import { reasonOf, writeFileAtomically } from '../../io/sink.ts';
 import { OutputError } from '../../io/write-all.ts';
 import { plainPainter } from '../../report/painter.ts';
-import type { ScenarioSource } from '../workers/jobs/subject.ts';
+import type { ScenarioSource } from '../jobs/subject.ts';
 import { parseChanges } from './changes.ts';
 import { loadSource } from './load.ts';
 

@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { types } from 'node:util';
 import { isFile, isInstalled } from '../../io/files.ts';
 import { importedFile, localModules, specifiersOf } from '../../io/imports.ts';
-import { userCode } from '../../io/load-settings.ts';
+import { userCode } from '../../io/process-state.ts';
 
 const { cache } = module.createRequire(resolve('any.js'));
 

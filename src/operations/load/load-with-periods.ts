@@ -1,7 +1,7 @@
 import { lengthForPeriods, needsProbe, type ProbedPeriods } from '../../core/scenario/periods/run-length.ts';
+import type { Changes, ScenarioSource, Subject } from '../jobs/subject.ts';
 import type { CommonOptions } from '../options.ts';
-import type { Changes, ScenarioSource, Subject } from '../workers/jobs/subject.ts';
-import { basicJobs } from '../workers/pool/jobs.ts';
+import { basicJobs } from '../workers/jobs.ts';
 import { type Loaded, loadSource } from './load.ts';
 
 export type PeriodOptions = Pick<CommonOptions, 'painter' | 'pool' | 'signal'>;
@@ -22,7 +22,7 @@ export async function loadWithPeriods(source: ScenarioSource, given: Changes, op
 }
 
 async function periodsOf(subjects: readonly Subject[], { pool: given, signal }: PeriodOptions): Promise<ProbedPeriods> {
-  const { withPool } = await import('../workers/pool/pool.ts');
+  const { withPool } = await import('../workers/pool.ts');
   return withPool(given, { size: 1 }, async (pool) => {
     const periods: Record<string, number> = {};
     for (const subject of subjects) {

@@ -15,9 +15,9 @@ import { asyncProgramsOf, definesPrograms, mayRunPrograms, programDirectoryOf } 
 import { linkPrograms, loadPlugins, loadWithoutDefinition, programsOf, type Servers } from '../../programs/node.ts';
 import { registryWith } from '../../protocols/registry-with.ts';
 import { type Painter, plainPainter } from '../../report/painter.ts';
+import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../jobs/subject.ts';
 import { hideSecretsOf, rememberFlags } from '../store/secrets/find-secrets.ts';
 import { restoredRegression } from '../store/secrets/stored-sources.ts';
-import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../workers/jobs/subject.ts';
 import { programHomeOf } from './program-home.ts';
 import { PROJECT_FILES } from './project/names.ts';
 import { allProtocols, protocolsNamedIn } from './protocols.ts';

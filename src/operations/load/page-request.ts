@@ -1,7 +1,7 @@
 import type { SeedRun } from '../../core/runner/run.ts';
 import type { Order } from '../../report/page/opening.ts';
+import type { Subject } from '../jobs/subject.ts';
 import { withOmissions } from '../store/secrets/stored-sources.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
 import { carriedSource } from './player.ts';
 
 /**

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { secretIn, withoutSecrets } from '../../core/base/text/secrets.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { customProtocolPath } from '../../core/scenario/load.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { packageRoot } from '../../io/package-root.ts';

@@ -5,7 +5,7 @@ import type { Override } from '../../core/scenario/load.ts';
 import { type BaseFile, topLevelField } from '../../core/scenario/text/scenario-text.ts';
 import { bundledFile, locateScenario } from '../../io/bundled-paths.ts';
 import { forwardSlashes } from '../../io/files.ts';
-import type { ScenarioSource } from '../workers/jobs/subject.ts';
+import type { ScenarioSource } from '../jobs/subject.ts';
 import { readConfigFiles } from './config-files.ts';
 import { readScenarioText } from './scenario-file.ts';
 

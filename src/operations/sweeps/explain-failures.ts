@@ -1,14 +1,14 @@
 import { isSameIfUnmasked, withoutSecrets } from '../../core/base/text/secrets.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { withoutHome } from '../../io/home.ts';
 import type { FailureDetail } from '../../report/index.ts';
 import { labelOf } from '../../report/label.ts';
-import { type Explanation, failureOf } from '../workers/jobs/explain/failure.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
-import { basicJobs } from '../workers/pool/jobs.ts';
-import { WorkerPool, withPool } from '../workers/pool/pool.ts';
-import { runInThread } from '../workers/pool/run-job.ts';
-import { Stop } from '../workers/pool/stop.ts';
+import { type Explanation, failureOf } from '../jobs/explain/failure.ts';
+import type { Subject } from '../jobs/subject.ts';
+import { basicJobs } from '../workers/jobs.ts';
+import { WorkerPool, withPool } from '../workers/pool.ts';
+import { runInThread } from '../workers/run-job.ts';
+import { Stop } from '../workers/stop.ts';
 
 export interface ExplainPlan {
   /** The loaded scenarios, which must include the scenario of every result. */

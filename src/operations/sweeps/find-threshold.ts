@@ -1,7 +1,7 @@
 // Answers a scenario's `find` with a series of ordinary sweeps.
 
 import { UsageError } from '../../core/options/usage-error.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { Sweep } from '../../core/runner/sweep/sweep.ts';
 import { nextValue } from '../../core/runner/threshold/search.ts';
 import type { Threshold } from '../../core/runner/threshold/threshold.ts';
@@ -10,10 +10,10 @@ import { settingText } from '../../core/scenario/fields/search-range.ts';
 import type { Scenario, SeedRange } from '../../core/scenario/scenario.ts';
 import { countSeeds } from '../../core/scenario/sections/seeds.ts';
 import { labelOf } from '../../report/label.ts';
+import type { SeedSelection } from '../jobs/seeds/seeds.ts';
+import type { Subject } from '../jobs/subject.ts';
 import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.ts';
 import { InvalidScenarioError } from '../load/select.ts';
-import type { SeedSelection } from '../workers/jobs/seeds/seeds.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
 import type { SubjectSeeds } from './run-scenarios.ts';
 
 /** Runs one sweep of a search, and returns null if it was interrupted. */

@@ -1,12 +1,12 @@
 import { version } from '../../core/base/version.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { MemoryStore } from '../../core/runner/sweep/sweep.ts';
 import type { SeedRange } from '../../core/scenario/scenario.ts';
 import { type JsonObject, reportDocument } from '../../report/reporters/json-report.ts';
+import type { Subject } from '../jobs/subject.ts';
 import type { Origin } from '../store/formats/identity.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
-import type { WorkerPool } from '../workers/pool/pool.ts';
-import type { Stop } from '../workers/pool/stop.ts';
+import type { WorkerPool } from '../workers/pool.ts';
+import type { Stop } from '../workers/stop.ts';
 import { runScenarios } from './run-scenarios.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { version } from '../../core/base/version.ts';
+import type { Subject } from '../jobs/subject.ts';
 import type { SecondLook } from '../store/corpus/look-again.ts';
 import type { RerunPlan } from '../store/corpus/rerun-plan.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
 
 export function isOfOtherRelease({ scenario: { savedBy = version } }: Subject): boolean {
   return savedBy !== version;

@@ -1,12 +1,12 @@
 import { UsageError } from '../../core/options/usage-error.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { labelOf } from '../../report/label.ts';
 import { seedsToWatch } from '../../report/page/sweep-page.ts';
+import type { Subject } from '../jobs/subject.ts';
 import type { OnWarning } from '../options.ts';
 import { recordingOf } from '../store/formats/recording.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
-import { basicJobs } from '../workers/pool/jobs.ts';
-import { withPool } from '../workers/pool/pool.ts';
+import { basicJobs } from '../workers/jobs.ts';
+import { withPool } from '../workers/pool.ts';
 
 /** Each recording costs a rerun and adds to the size of the report. */
 export const MOST_RECORDINGS = 10;

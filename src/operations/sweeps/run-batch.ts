@@ -1,5 +1,5 @@
-import type { JobEnd } from '../workers/jobs/job.ts';
-import type { SeedOutcome } from '../workers/jobs/seeds/run-one.ts';
+import type { JobEnd } from '../jobs/job.ts';
+import type { SeedOutcome } from '../jobs/seeds/run-one.ts';
 
 /** A seed that has no result because its worker died or hung. */
 export interface LostSeed {

@@ -2,7 +2,7 @@ import { closeSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../core/options/usage-error.ts';
-import type { RunResult } from '../../core/runner/result.ts';
+import type { RunResult } from '../../core/runner/scenario-result.ts';
 import type { RunStore } from '../../core/runner/sweep/sweep.ts';
 import { OutputError, writeAll } from '../../io/write-all.ts';
 

@@ -1,9 +1,9 @@
-import type { JobEnd } from '../workers/jobs/job.ts';
-import type { SeedOutcome } from '../workers/jobs/seeds/run-one.ts';
-import type { EarlyWarning, SeedsInput } from '../workers/jobs/seeds/seeds-job.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
-import { basicJobs } from '../workers/pool/jobs.ts';
-import type { WorkerPool } from '../workers/pool/pool.ts';
+import type { JobEnd } from '../jobs/job.ts';
+import type { SeedOutcome } from '../jobs/seeds/run-one.ts';
+import type { EarlyWarning, SeedsInput } from '../jobs/seeds/seeds-job.ts';
+import type { Subject } from '../jobs/subject.ts';
+import { basicJobs } from '../workers/jobs.ts';
+import type { WorkerPool } from '../workers/pool.ts';
 
 export const MAX_BATCH = 16;
 

@@ -1,5 +1,5 @@
 import { UsageError } from '../../core/options/usage-error.ts';
-import { parseShard, type Shard } from '../workers/jobs/seeds/seeds.ts';
+import { parseShard, type Shard } from '../jobs/seeds/seeds.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

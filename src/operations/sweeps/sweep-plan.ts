@@ -1,13 +1,13 @@
 // Decides which seeds of each scenario run. The searches that this takes run first, and their results join the sweep's.
-import type { Diagnostic, ScenarioResult } from '../../core/runner/result.ts';
+import type { Diagnostic, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { withThreshold } from '../../core/runner/threshold/search-facts.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { countSeeds } from '../../core/scenario/sections/seeds.ts';
+import { ownSeedsOf, type Shard, selectSeeds } from '../jobs/seeds/seeds.ts';
+import type { Subject } from '../jobs/subject.ts';
 import { type Selection, withSubjects } from '../load/select.ts';
-import { ownSeedsOf, type Shard, selectSeeds } from '../workers/jobs/seeds/seeds.ts';
-import type { Subject } from '../workers/jobs/subject.ts';
-import type { WorkerPool } from '../workers/pool/pool.ts';
-import { Stop, type StopReason } from '../workers/pool/stop.ts';
+import type { WorkerPool } from '../workers/pool.ts';
+import { Stop, type StopReason } from '../workers/stop.ts';
 import { findThreshold, NO_SEEDS, type RunTrial, type Searched } from './find-threshold.ts';
 import { secondLookAt } from './other-release.ts';
 import { type RunPlan, runScenarios, type SweepOutcome } from './run-scenarios.ts';
@@ -23,7 +23,7 @@ interface Planning {
   readonly strict: boolean;
   readonly pool: WorkerPool;
   readonly signal?: AbortSignal | undefined;
-  readonly budgetMs: number | undefined;
+  readonly budgetMs: number | null;
   /** Returns the function that runs one step of a search. */
   trialsUntil(stop: Stop): RunTrial;
 }
@@ -40,7 +40,7 @@ export interface SweepPlan {
   /** The number of seeds across all scenarios. */
   readonly total: number;
   /** The part of the time budget that the searches have left. */
-  readonly leftMs: number | undefined;
+  readonly leftMs: number | null;
   /** Why the searches ended early, if they did. */
   readonly stopped: StopReason | null;
 }
@@ -87,7 +87,7 @@ export async function runPlanned(
   { sweeps, selection, stopped }: SweepPlan,
   running: Omit<RunPlan, 'onScenario'> & Partial<Pick<RunPlan, 'onScenario'>>,
 ): Promise<SweepOutcome & { readonly stopped: StopReason | null; readonly stop: Stop }> {
-  const { stop, denyWarnings } = running;
+  const { stop, denyWarnings = false } = running;
   const positionOf = (scenario: Scenario) => selection.scenarios.indexOf(scenario);
   const completed = (result: ScenarioResult) => {
     const { threshold, known = result, note } = sweeps[positionOf(result.scenario)] ?? {};

@@ -1,4 +1,4 @@
-import type { Diagnostic, ScenarioResult } from '../../core/runner/result.ts';
+import type { Diagnostic, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { scenarioVerdict, worstVerdict } from '../../core/verdicts/verdicts.ts';
 
 export function withNote(result: ScenarioResult, note: Diagnostic | undefined): ScenarioResult {

@@ -3,7 +3,7 @@
 
 import type { Violation } from '../../core/checkers/property.ts';
 import { NOT_SIMULATED } from '../../core/plugin/check-names.ts';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { SeedFact } from '../../core/runner/facts/seed-facts.ts';
 import type { NodeDisk } from '../../core/sim/disk/node-disk.ts';
 import type { Listener } from '../../core/sim/listening/listener.ts';
 import type { NodeId } from '../../core/sim/message.ts';

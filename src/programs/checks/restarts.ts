@@ -3,7 +3,7 @@
 import { instant } from '../../core/base/text/quantities.ts';
 import type { ExtraTime } from '../../core/runner/extra-time/extra-time.ts';
 import type { Wait } from '../../core/runner/extra-time/goal.ts';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
+import type { SeedFact } from '../../core/runner/facts/seed-facts.ts';
 import type { LastFailure } from '../../core/sim/process/service-manager.ts';
 
 /** A program has recovered once it has run this many times as long as the process that failed. */

@@ -2,9 +2,9 @@
 
 import { virtualSeconds } from '../../core/base/text/quantities.ts';
 import type { RunawayGuard } from '../../core/runner/checks/runaway-guard.ts';
+import type { SeedFact } from '../../core/runner/facts/seed-facts.ts';
 import type { ObservedRun } from '../../core/runner/observed-run.ts';
 import type { StartUpPhase } from '../../core/runner/plugin.ts';
-import type { SeedFact } from '../../core/runner/verdict/seed-facts.ts';
 import type { ServerPlan } from '../../core/scenario/cluster-plan.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Listener } from '../../core/sim/listening/listener.ts';

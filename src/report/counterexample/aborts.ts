@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 
 export const ABORTS = 'aborts';
 export const IS_REFUSED = 'is refused';

@@ -1,6 +1,6 @@
 import { ROLLBACK_ON_CLOSE } from '../../core/base/text/log-lines.ts';
 import { span } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.ts';
 import { refusalVerbs } from './aborts.ts';
 import { DiskWatch } from './disk-watch.ts';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { KeyWrite } from '../../core/sim/disk/key-write.ts';
 
 /** A write to one variable on a disk. */

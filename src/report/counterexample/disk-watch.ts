@@ -1,7 +1,7 @@
 import { plural } from '../../core/base/text/quantities.ts';
 import { faultNamed } from '../../core/faults/traits.ts';
 import { DurableWrites } from '../../core/models/durable-writes.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.ts';
 import { keyChangeOf } from './disk-changes.ts';
 import type { Notation } from './notation.ts';

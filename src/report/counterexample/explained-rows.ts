@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { noteOf } from '../narration/caption.ts';
 import { type Reasons, TONES } from '../narration/reasons.ts';
 import type { DescribedRow } from './counterexample.ts';

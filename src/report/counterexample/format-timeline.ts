@@ -1,6 +1,6 @@
 import { shortenedMessage } from '../../core/base/text/shorten.ts';
 import { transactionName } from '../../core/base/text/transaction-name.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import type { ShownPeriod } from '../measured-periods.ts';
 import type { Painter } from '../painter.ts';
 import { printable, stack } from '../terminal/text.ts';

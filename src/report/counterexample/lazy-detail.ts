@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { narrate, type Sentence, type Words } from './narrate.ts';
 import type { TimelineRow, Tone } from './timeline.ts';
 

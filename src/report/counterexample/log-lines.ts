@@ -1,6 +1,6 @@
 // Selects the log lines for a counterexample. A server logs hundreds of lines in a run, so a counterexample shows only
 // the lines whose pattern did not occur before the first fault.
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Painter } from '../painter.ts';
 import { cutAtWord, printable, wrap } from '../terminal/text.ts';
 import { type TimelineRow, timelineTable } from './timeline.ts';

@@ -1,5 +1,5 @@
 import { plural } from '../../core/base/text/quantities.ts';
-import type { Intercepted, TraceRow } from '../../core/runner/result.ts';
+import type { Intercepted, TraceRow } from '../../core/runner/scenario-result.ts';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.ts';
 import { fileRecordInWords, isUnreached, pathInWords } from '../processes/file-records.ts';
 import { reportedStepInWords } from '../processes/reported-steps.ts';

@@ -1,6 +1,6 @@
 import { capabilitiesOf } from '../../core/plugin/capabilities-of.ts';
 import type { PicturedEvent, PicturedMessage } from '../../core/protocol/picture.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { type Reasons, reasonsOf } from '../narration/reasons.ts';
 import type { TraceSetting } from '../traces/trace-setting.ts';
 import { attempt } from './attempt.ts';

@@ -1,6 +1,6 @@
 import { printable } from '../../core/base/text/display.ts';
 import { instant } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { extentInWords, type ShownPeriod } from '../measured-periods.ts';
 import { refusalVerbs } from './aborts.ts';
 import { operationInWords } from './narrate.ts';

@@ -1,5 +1,5 @@
 import type { PicturedMessage } from '../../core/protocol/picture.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 
 type Message = Partial<PicturedMessage>;
 

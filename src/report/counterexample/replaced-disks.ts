@@ -1,7 +1,7 @@
 import { instant } from '../../core/base/text/quantities.ts';
 import { faultNamed, stopsNodes } from '../../core/faults/traits.ts';
 import { backup } from '../../core/faults/verbs/backup.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { printable } from '../terminal/text.ts';
 
 /** Returns true for the row in which a fault stops nodes and gives them other disks. */

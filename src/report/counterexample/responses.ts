@@ -1,6 +1,6 @@
 import { duration, number } from '../../core/base/text/quantities.ts';
 import { ABORTS } from '../../core/metrics/availability/availability.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { FiredEntry } from '../../core/runner/sweep/evidence.ts';
 import { episodeInWords } from '../faults-in-words.ts';
 import type { Painter } from '../painter.ts';

@@ -1,7 +1,7 @@
 // Finds the steps that a protocol repeats for every operation. They are recognised by their number, so that a user's own
 // protocol has nothing to declare.
 
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Reasons } from '../narration/reasons.ts';
 import type { DescribedRow } from './counterexample.ts';
 

@@ -1,4 +1,4 @@
-import type { RunViolation } from '../../core/runner/result.ts';
+import type { RunViolation } from '../../core/runner/scenario-result.ts';
 import type { Status } from '../../core/sim/world.ts';
 import type { Painter } from '../painter.ts';
 import { tableLines } from '../terminal/table.ts';

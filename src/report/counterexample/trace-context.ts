@@ -1,6 +1,6 @@
 import type { FaultDefinition } from '../../core/faults/definition.ts';
 import { faultNamed } from '../../core/faults/traits.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { ReceivedVotes } from './received-votes.ts';
 import { ReplacedDisks } from './replaced-disks.ts';
 

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { changeOf } from '../counterexample/disk-changes.ts';
 import { clientTypeOf } from '../counterexample/message-fields.ts';
 import type { Senders } from './senders.ts';

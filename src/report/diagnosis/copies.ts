@@ -1,5 +1,5 @@
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { changeOf } from '../counterexample/disk-changes.ts';
 import { valueInWords } from '../counterexample/states.ts';
 import { endingOf } from '../faults-in-words.ts';

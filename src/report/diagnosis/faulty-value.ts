@@ -1,5 +1,5 @@
 import { instant } from '../../core/base/text/quantities.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import { changeOf } from '../counterexample/disk-changes.ts';
 import { operationInWords } from '../counterexample/narrate.ts';
 import { valueInWords } from '../counterexample/states.ts';

@@ -1,5 +1,5 @@
 import { stopsNodes } from '../../core/faults/traits.ts';
-import type { FaultEpisode, Intercepted, TraceRow } from '../../core/runner/result.ts';
+import type { FaultEpisode, Intercepted, TraceRow } from '../../core/runner/scenario-result.ts';
 import { membersOf } from '../counterexample/narrate.ts';
 import { replacesDisks } from '../counterexample/replaced-disks.ts';
 import type { Senders } from './senders.ts';

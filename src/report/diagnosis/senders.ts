@@ -1,5 +1,5 @@
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { DescribedRow } from '../counterexample/counterexample.ts';
 import { messageTypeOf, type Step, triggerOf } from './step.ts';
 

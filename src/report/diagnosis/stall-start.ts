@@ -1,7 +1,7 @@
 // A stall is reported when the simulator stops waiting, which may be minutes after the events that explain it.
 
 import { instant } from '../../core/base/text/quantities.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import { operationInWords } from '../counterexample/narrate.ts';
 import { printable } from '../terminal/text.ts';
 import { stillRepeats } from './cycle.ts';

@@ -1,8 +1,8 @@
 // Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
 // itself. Nothing here assumes that a message needs a reply or a retransmission.
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
-import type { Case } from '../argument/case.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import { clientTypeOf } from '../counterexample/message-fields.ts';
+import type { Case } from '../counterexample/short/case.ts';
 import { isTransport } from '../processes/segments.ts';
 import { namedSteps } from './anchors.ts';
 import { stillRepeats } from './cycle.ts';

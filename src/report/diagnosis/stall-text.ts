@@ -1,5 +1,5 @@
 import { instant, span } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Status } from '../../core/sim/world.ts';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.ts';
 import { fateOf, timerInWords } from '../counterexample/narrate.ts';

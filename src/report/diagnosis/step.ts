@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { DescribedRow } from '../counterexample/counterexample.ts';
 import { clientTypeOf, typeOf } from '../counterexample/message-fields.ts';
 import { isTransport } from '../processes/segments.ts';

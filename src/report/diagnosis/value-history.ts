@@ -1,4 +1,4 @@
-import type { RunViolation } from '../../core/runner/result.ts';
+import type { RunViolation } from '../../core/runner/scenario-result.ts';
 import type { Words } from '../counterexample/narrate.ts';
 import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.ts';
 import { type TimelineRow, timelineTable } from '../counterexample/timeline.ts';

@@ -1,5 +1,5 @@
 import { instant } from '../../core/base/text/quantities.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import { fateOf } from '../counterexample/narrate.ts';
 import { messageTypeOf } from './step.ts';
 

@@ -7,7 +7,7 @@ import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts
 import { DETECTION_TIME } from '../../core/metrics/leadership/detection.ts';
 import { FAILOVER_TIME } from '../../core/metrics/leadership/leadership.ts';
 import { type Metric, rankingOf } from '../../core/metrics/metric.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { checkOf, distinct, type Figure, figureOf, protocolFiguresOf, textOf } from '../main-figures.ts';
 import type { Cell, Family } from '../variants/comparison.ts';
 

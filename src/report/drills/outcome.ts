@@ -9,7 +9,7 @@ import { TOTAL_OUTAGE_PER_FAULT } from '../../core/metrics/availability/total-ou
 import { DETECTION_TIME } from '../../core/metrics/leadership/detection.ts';
 import { FAILOVER_TIME, LEADERLESS_TIME } from '../../core/metrics/leadership/leadership.ts';
 import { decidesOnce } from '../../core/metrics/protocol/ballots.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 
 /** The worst comes first. */
 export const OUTCOMES = {

@@ -1,7 +1,7 @@
 // The table of a file's drills, for the terminal, Markdown and HTML.
 
 import { printable } from '../../core/base/text/display.ts';
-import type { ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { ScenarioResult, Verdict } from '../../core/runner/scenario-result.ts';
 import type { Drill } from '../../core/scenario/scenario.ts';
 import type { Figure } from '../main-figures.ts';
 import { type Cell, type Family, notesOnChecks } from '../variants/comparison.ts';

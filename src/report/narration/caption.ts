@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { typeOf } from '../counterexample/message-fields.ts';
 import type { Words } from '../counterexample/narrate.ts';
 import type { Tone } from '../counterexample/timeline.ts';

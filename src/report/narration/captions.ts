@@ -1,5 +1,5 @@
 import { printable } from '../../core/base/text/display.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import { wordsOf } from '../counterexample/counterexample.ts';
 import { notationOf } from '../counterexample/notation.ts';
 import { TraceContext } from '../counterexample/trace-context.ts';

@@ -1,6 +1,6 @@
 import { span } from '../../core/base/text/quantities.ts';
 import type { Reply } from '../../core/models/client.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { narrate, operationInWords } from '../counterexample/narrate.ts';
 import { isShortExample } from '../traces/trace-setting.ts';
 import { type Draft, noteOf, type Topic } from './caption.ts';

@@ -1,7 +1,7 @@
 import { transactionName } from '../../core/base/text/transaction-name.ts';
 import { faultNamed } from '../../core/faults/traits.ts';
 import type { PicturedMessage } from '../../core/protocol/picture.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { narrate } from '../counterexample/narrate.ts';
 import { inFull, valueInWords } from '../counterexample/states.ts';
 import { causeOf, noteOf, type Topic } from './caption.ts';

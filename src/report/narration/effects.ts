@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { narrate, type Words } from '../counterexample/narrate.ts';
 import type { TimelineRow } from '../counterexample/timeline.ts';
 import { plural } from '../terminal/text.ts';

@@ -1,5 +1,5 @@
 import type { Reason } from '../../core/protocol/narration/reasons.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.ts';
 import { type Draft, noteOf } from './caption.ts';
 import { type Reasons, reasonsOf, TONES } from './reasons.ts';

@@ -1,6 +1,6 @@
 import { span } from '../../core/base/text/quantities.ts';
 import { faultNamed, processOf, stopsNodes } from '../../core/faults/traits.ts';
-import type { Intercepted, TraceRow } from '../../core/runner/result.ts';
+import type { Intercepted, TraceRow } from '../../core/runner/scenario-result.ts';
 import { replacesDisks } from '../counterexample/replaced-disks.ts';
 import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.ts';
 import { plural } from '../terminal/text.ts';

@@ -1,6 +1,6 @@
 import { span } from '../../core/base/text/quantities.ts';
 import { faultNamed, processOf } from '../../core/faults/traits.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { epochInWords } from '../counterexample/narrate.ts';
 import { hitInWords } from '../faults-in-words.ts';
 import { isWorkedExample } from '../traces/trace-setting.ts';

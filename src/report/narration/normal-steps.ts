@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { isWorkedExample, narratorContextOf, type TraceSetting } from '../traces/trace-setting.ts';
 import type { Topic } from './caption.ts';
 import { operations } from './clients.ts';

@@ -3,7 +3,7 @@ import { span } from '../../core/base/text/quantities.ts';
 import { faultNamed } from '../../core/faults/traits.ts';
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
 import type { Handler, Reason } from '../../core/protocol/narration/reasons.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { attempt } from '../counterexample/attempt.ts';
 import type { Tone } from '../counterexample/timeline.ts';
 import { startsHandler, TraceContext } from '../counterexample/trace-context.ts';

@@ -1,5 +1,5 @@
 import { transactionName } from '../../core/base/text/transaction-name.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { TimelineOptions } from '../counterexample/format-timeline.ts';
 import { timelineTable } from '../counterexample/timeline.ts';
 import { stack } from '../terminal/text.ts';

@@ -1,7 +1,7 @@
 import { span } from '../../core/base/text/quantities.ts';
 import type { FaultDefinition } from '../../core/faults/definition.ts';
 import { faultNamed } from '../../core/faults/traits.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Draft, Narration, Topic } from './caption.ts';
 
 /**

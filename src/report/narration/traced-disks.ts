@@ -1,6 +1,6 @@
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
 import type { TracedDisk } from '../../core/protocol/narration/reasons.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.ts';
 import type { TraceSetting } from '../traces/trace-setting.ts';
 

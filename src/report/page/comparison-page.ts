@@ -1,4 +1,4 @@
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 import type { MetricComparison, ScenarioComparison } from '../results/comparison.ts';
 import type { Extreme, Sighting } from './extremes.ts';
 

@@ -1,7 +1,7 @@
 import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
 import { isOnlyShown } from '../../core/metrics/statistics/bounds.ts';
 import { type Bin, histogramOf } from '../../core/metrics/statistics/histogram.ts';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { describe, outcomeOf } from '../terminal/expectations.ts';
 
 /** The samples of a duration, with the scenario's bounds on it. Times are in microseconds. */

@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { metricOfHarm } from '../drills/outcome.ts';
 import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.ts';
 import { familiesOf, familyFacts } from '../terminal/grid.ts';

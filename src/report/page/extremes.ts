@@ -1,7 +1,7 @@
 // Finds the runs behind the maxima and minima of a sweep, so that the HTML report can open them.
 import { latencyRangesOf } from '../../core/metrics/availability/operation-latency.ts';
 import { NO_FAULT } from '../../core/metrics/metric.ts';
-import type { RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 
 /** The seed of a figure, and the start of the measured period if it has one. */
 export interface Sighting {

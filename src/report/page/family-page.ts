@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { hasDrills } from '../drills/table.ts';
 import { familiesOf, familyFacts } from '../terminal/grid.ts';
 import { scaledTimeNotes } from '../terminal/scaled-times.ts';

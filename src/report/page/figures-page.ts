@@ -3,7 +3,7 @@
 import { joined, plural, withCommas } from '../../core/base/text/quantities.ts';
 import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.ts';
 import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/scenario-result.ts';
 import { type Responses, responsesOf } from '../counterexample/responses.ts';
 import {
   type MeasuredRow,

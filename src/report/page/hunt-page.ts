@@ -1,4 +1,4 @@
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 import type { FailurePage } from './failure-page.ts';
 import type { Order } from './order.ts';
 

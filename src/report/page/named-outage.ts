@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { outageInWords } from '../terminal/outages.ts';
 import type { Sighting } from './extremes.ts';
 import { passagesOf } from './named-seeds.ts';

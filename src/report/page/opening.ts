@@ -1,4 +1,4 @@
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 import type { ComparisonPage } from './comparison-page.ts';
 import type { HistoryPicture } from './history-picture.ts';
 import type { HuntPage } from './hunt-page.ts';

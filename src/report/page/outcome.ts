@@ -1,5 +1,5 @@
 import { measuredLengthOf } from '../../core/metrics/metric.ts';
-import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/scenario-result.ts';
 import { extentInWords, type ShownPeriod } from '../measured-periods.ts';
 import { worstPeriodOf } from '../missed-period.ts';
 import { describe, reasonsOf } from '../terminal/expectations.ts';

@@ -1,4 +1,4 @@
-import type { RunViolation, Verdict } from '../../core/runner/result.ts';
+import type { RunViolation, Verdict } from '../../core/runner/scenario-result.ts';
 import type { ShownPeriod } from '../measured-periods.ts';
 import type { TraceSetting } from '../traces/trace-setting.ts';
 import type { MissedBound } from './outcome.ts';

@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { labelOf } from '../label.ts';
 import type { ComparedRow, ComparisonPage, RegressedSeed } from './comparison-page.ts';
 import { extremesOf } from './extremes.ts';

@@ -1,5 +1,5 @@
 import { RECOVERY_TIME } from '../../core/metrics/availability/outage-metrics.ts';
-import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../core/runner/scenario-result.ts';
 import { gateVerdict } from '../../core/verdicts/verdicts.ts';
 import { labelOf } from '../label.ts';
 import { mainColumnsOf, perOf } from '../main-figures.ts';

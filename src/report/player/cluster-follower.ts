@@ -2,7 +2,7 @@ import { startsFault } from '../../core/protocol/narration/interrupted.ts';
 import type { MessageLabel, PicturedMessage } from '../../core/protocol/picture.ts';
 import type { ChosenPicture } from '../../core/protocol/picture-definition.ts';
 import { NodeNames } from '../../core/runner/recording/node-names.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Simulation } from '../../core/sim/simulation.ts';
 import { Follower } from './follower.ts';

@@ -1,6 +1,6 @@
 import type { EntryLabel, NodeLabel, PicturedNode } from '../../core/protocol/picture.ts';
 import type { NodeNames } from '../../core/runner/recording/node-names.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { StoredHandle } from '../../core/sim/disk/journal.ts';
 import { StoredCell } from '../../core/sim/disk/stored-cell.ts';
 import { StoredLog } from '../../core/sim/disk/stored-log.ts';

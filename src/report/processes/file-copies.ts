@@ -1,5 +1,5 @@
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { FileRecord } from '../../core/sim/disk/file-record.ts';
 import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
 import { holds, type Sought } from '../diagnosis/holds.ts';

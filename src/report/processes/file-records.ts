@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { FileRecord } from '../../core/sim/disk/file-record.ts';
 import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
 import { plural, printable } from '../terminal/text.ts';

@@ -1,7 +1,7 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 
 import { instant, span } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { FilePart, FileRecord } from '../../core/sim/disk/file-record.ts';
 import type { Microseconds } from '../../core/sim/message.ts';
 import type { Wait } from '../../core/sim/process/programs.ts';

@@ -1,7 +1,7 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
 import { faultNamed } from '../../core/faults/traits.ts';
 import { DISK_WRITES } from '../../core/models/durable-writes.ts';
-import type { FaultEpisode, RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { FaultEpisode, RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import type { FilePart } from '../../core/sim/disk/file-record.ts';
 import type { UndoneChange } from '../../core/sim/disk/file-store.ts';
 import { lossesIn, pathInWords, undoneIn } from './file-records.ts';

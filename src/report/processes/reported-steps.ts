@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 
 const STEPS: Partial<Record<string, (fields: Readonly<Record<string, unknown>>) => string>> = {
   'paxos:propose': ({ value }) => `wants to propose ${value}`,

@@ -2,7 +2,7 @@
 
 import { bytesInWords } from '../../core/base/text/bytes.ts';
 import type { Decoded } from '../../core/plugin/wire-decoder.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Sentence } from '../counterexample/narrate.ts';
 import { printable } from '../terminal/text.ts';
 

@@ -1,5 +1,5 @@
 import { needsEverySample } from '../../core/metrics/revisions.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { dictatedFraction } from '../baseline/dictated-time.ts';
 import { type ComparedRun, reportedRun, summaryIn } from '../baseline/reported-run.ts';
 import { labelOf } from '../label.ts';

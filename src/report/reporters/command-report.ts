@@ -1,4 +1,4 @@
-import type { ExpectationResult, Verdict } from '../../core/runner/result.ts';
+import type { ExpectationResult, Verdict } from '../../core/runner/scenario-result.ts';
 import type { ComparisonPage } from '../page/comparison-page.ts';
 import type { HuntPage } from '../page/hunt-page.ts';
 import type { Painter } from '../painter.ts';

@@ -1,5 +1,5 @@
 import { displayLabel } from '../../core/base/text/names.ts';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { describe } from '../terminal/expectations.ts';
 import { reasonOf } from '../terminal/verdict.ts';
 

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 import { worstVerdict } from '../../core/verdicts/verdicts.ts';
 import { plural } from '../terminal/text.ts';
 import type { CheckContext, CheckReport, HistoryCase } from './reporter.ts';

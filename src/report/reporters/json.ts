@@ -1,6 +1,6 @@
 import { jsonText } from '../../core/base/text/display.ts';
 import { asStored } from '../../core/models/json.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { gateVerdict } from '../../core/verdicts/verdicts.ts';
 import { worstOf } from './histories.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { scenarioVerdict } from '../../core/verdicts/verdicts.ts';
 import { isAssertionResult, labelOf } from '../label.ts';

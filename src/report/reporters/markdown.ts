@@ -1,5 +1,5 @@
 import { displayLabel } from '../../core/base/text/names.ts';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { gateVerdict } from '../../core/verdicts/verdicts.ts';
 import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.ts';

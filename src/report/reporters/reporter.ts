@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/result.ts';
+import type { RunResult, ScenarioResult, Verdict } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { FailureDetail } from '../failure.ts';
 import type { HistoryPicture } from '../page/history-picture.ts';

@@ -1,6 +1,6 @@
 import type { Interval } from '../../core/metrics/statistics/intervals.ts';
 import type { Unit } from '../../core/metrics/statistics/statistics.ts';
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 
 /** A report compared with its baseline. */
 export interface Comparison {

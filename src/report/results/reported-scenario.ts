@@ -1,6 +1,6 @@
 import type { MetricRevisions } from '../../core/metrics/metric.ts';
 import type { Unit } from '../../core/metrics/statistics/statistics.ts';
-import type { ExpectationResult, Verdict } from '../../core/runner/result.ts';
+import type { ExpectationResult, Verdict } from '../../core/runner/scenario-result.ts';
 import type { ReplayTarget } from '../reproduce.ts';
 
 /** The parts of a scenario's JSON report that a comparison needs. */

@@ -1,4 +1,4 @@
-import type { FaultEpisode, Intercepted, RunResult, RunViolation } from '../../core/runner/result.ts';
+import type { FaultEpisode, Intercepted, RunResult, RunViolation } from '../../core/runner/scenario-result.ts';
 import type { Document } from '../../core/scenario/index.ts';
 import type { FactKind } from '../../core/verdicts/table.ts';
 

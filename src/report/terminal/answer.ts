@@ -1,6 +1,6 @@
 import type { Answer } from '../../core/scenario/sections/examples/answer.ts';
-import { aligned } from '../figures/log-text.ts';
 import type { Painter } from '../painter.ts';
+import { aligned } from '../slides/log-text.ts';
 import { flow, hang, printable, wrap } from './text.ts';
 
 const LABEL_WIDTH = 10;

@@ -1,6 +1,6 @@
 import { displayLabel } from '../../core/base/text/names.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
 import type { Counts } from '../../core/runner/run-result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { Painter } from '../painter.ts';
 import { flow, headingWidth, printable, section, withCommas } from './text.ts';
 

@@ -9,7 +9,7 @@ import { estimatedMeanOf, type Metric } from '../../core/metrics/metric.ts';
 import { IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
 import { wilsonInterval } from '../../core/metrics/statistics/intervals.ts';
 import { totalOf, whyCensored } from '../../core/metrics/statistics/statistics.ts';
-import type { ScenarioResult, Statistics } from '../../core/runner/result.ts';
+import type { ScenarioResult, Statistics } from '../../core/runner/scenario-result.ts';
 import { type Figure, protocolFiguresOf, textOf } from '../main-figures.ts';
 import { metricFigure, statisticFigure } from '../metric-figures.ts';
 import type { Painter } from '../painter.ts';

@@ -2,7 +2,7 @@ import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../core/ba
 import { histogramOf } from '../../core/metrics/statistics/histogram.ts';
 import { wilsonInterval } from '../../core/metrics/statistics/intervals.ts';
 import { whyCensored } from '../../core/metrics/statistics/statistics.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { Painter } from '../painter.ts';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.ts';
 import { seedsBeyondBounds } from './verdict.ts';

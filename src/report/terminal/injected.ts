@@ -1,6 +1,6 @@
 import { instant } from '../../core/base/text/quantities.ts';
 import { processOf } from '../../core/faults/traits.ts';
-import type { FaultEpisode, RunResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { FaultEpisode, RunResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.ts';
 import type { Painter } from '../painter.ts';
 import { flow, hang, headingWidth, printable, section, widthOf } from './text.ts';

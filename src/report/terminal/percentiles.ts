@@ -1,4 +1,4 @@
-import type { Statistics } from '../../core/runner/result.ts';
+import type { Statistics } from '../../core/runner/scenario-result.ts';
 
 export type Column = 'p50' | 'p90' | 'p99' | 'max';
 

@@ -8,7 +8,7 @@ import { SPLIT_BRAIN_TIME } from '../../core/metrics/leadership/split-brain.ts';
 import { BALLOTS_TO_DECIDE } from '../../core/metrics/protocol/ballots.ts';
 import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../core/metrics/protocol/detectors.ts';
 import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../core/metrics/protocol/in-doubt.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { metricFigure, statisticFigure } from '../metric-figures.ts';
 import type { Painter } from '../painter.ts';
 import { outageSentences } from './outages.ts';

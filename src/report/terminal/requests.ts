@@ -1,6 +1,6 @@
 import { figure } from '../../core/base/text/quantities.ts';
 import { NO_FAULT } from '../../core/metrics/metric.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { withCommas } from './text.ts';
 
 interface Totals {

@@ -1,6 +1,6 @@
 // Prints the remarks on the scenarios that appear only in a table, each once for its file.
 
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { labelOf } from '../label.ts';
 import type { Painter } from '../painter.ts';
 import { thresholdLines } from '../threshold.ts';

@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { comparedVerdict } from '../../core/verdicts/verdicts.ts';
 import { labelOf } from '../label.ts';
 import { mainColumnsOf } from '../main-figures.ts';

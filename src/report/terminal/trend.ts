@@ -1,5 +1,5 @@
 import { type Bound, figure, joined, missing } from '../../core/base/text/quantities.ts';
-import type { Statistics } from '../../core/runner/result.ts';
+import type { Statistics } from '../../core/runner/scenario-result.ts';
 import { statisticParts } from '../metric-figures.ts';
 import { tableLines } from './table.ts';
 import { plural, printable } from './text.ts';

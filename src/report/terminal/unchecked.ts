@@ -1,5 +1,5 @@
 // Prints the checks that got no verdict.
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { briefLineText, groupedByReason } from '../../core/verdicts/unchecked.ts';
 import { labelOf } from '../label.ts';
 import type { Painter } from '../painter.ts';

@@ -1,5 +1,5 @@
 import { jsonText } from '../../core/base/text/display.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { wordsOf } from '../counterexample/counterexample.ts';
 import { typeOf } from '../counterexample/message-fields.ts';
 import { narrate, operationInWords, type Words } from '../counterexample/narrate.ts';

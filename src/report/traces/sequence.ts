@@ -1,6 +1,6 @@
 import { printable } from '../../core/base/text/display.ts';
 import { instant } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { describeEvents } from '../counterexample/counterexample.ts';
 import { contentOf, typeOf } from '../counterexample/message-fields.ts';
 import { fateOf } from '../counterexample/narrate.ts';

@@ -1,4 +1,4 @@
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import type { TraceSetting } from './trace-setting.ts';
 
 /** The part of a run to export. The default is the whole run. */

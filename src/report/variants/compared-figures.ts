@@ -3,7 +3,7 @@
 import { printable } from '../../core/base/text/display.ts';
 import { CLIENT_OUTAGE } from '../../core/metrics/availability/outage-metrics.ts';
 import { boundsOn } from '../../core/metrics/statistics/bounds.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { distinct, type Figure, figureOf, misleads, protocolFiguresOf, rankedFiguresOf } from '../main-figures.ts';
 import { otherMetricsOf } from '../terminal/figures.ts';
 

@@ -1,6 +1,6 @@
 // Answers the question of a file with both variants and a matrix: which values of the matrix pass in every variant?
 
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 
 const VARIANT_AXIS = 'variant';
 

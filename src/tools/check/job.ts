@@ -1,7 +1,7 @@
 import type { Model } from '../../core/models/model.ts';
 import { isBuiltIn, modelWith } from '../../core/models/origin.ts';
 import type { Turn } from '../../core/runner/turns.ts';
-import type { JobControl } from '../../operations/workers/jobs/job.ts';
+import type { JobControl } from '../../operations/jobs/job.ts';
 import type { HistoryFiles } from './files.ts';
 import { OperationsCheck } from './operations-check.ts';
 import type { CheckOptions, CheckProgress } from './options.ts';

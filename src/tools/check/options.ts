@@ -1,7 +1,7 @@
 import type { Standing } from '../../core/checkers/linearizability/index.ts';
 import type { Json } from '../../core/models/model.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
-import { parseInteger } from '../../operations/workers/jobs/seeds/seeds.ts';
+import { parseInteger } from '../../operations/jobs/seeds/seeds.ts';
 import { EdnReader } from './readers/records/edn.ts';
 
 /** The flags of `splitbrain check` that decide what is checked. */

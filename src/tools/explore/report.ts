@@ -1,6 +1,6 @@
 import { asInvoked, invocation, quoted } from '../../core/base/text/commands.ts';
 import { instant } from '../../core/base/text/quantities.ts';
-import type { RunResult } from '../../core/runner/result.ts';
+import type { RunResult } from '../../core/runner/scenario-result.ts';
 import type { Schedule } from '../../core/runner/steps/schedule.ts';
 import { resultOfSeed } from '../../core/runner/sweep/sweep.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';

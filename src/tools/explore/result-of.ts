@@ -1,4 +1,4 @@
-import { withPlainStates } from '../../operations/workers/jobs/record.ts';
+import { withPlainStates } from '../../operations/jobs/record.ts';
 import { clusterOf, outcomesOf } from './goals/outcome-plan.ts';
 import { verdictOfSearch } from './goals/verdict.ts';
 import { reproduce } from './passes/found-runs.ts';

@@ -1,6 +1,6 @@
 import type { Operation } from '../../core/models/model.ts';
 import type { ServerView } from '../../core/protocol/examples.ts';
-import type { Verdict } from '../../core/runner/result.ts';
+import type { Verdict } from '../../core/runner/scenario-result.ts';
 import type { Schedule } from '../../core/runner/steps/schedule.ts';
 import type { ExplorePlan } from '../../core/scenario/scenario.ts';
 import type { UncheckedProperty } from '../../core/verdicts/unchecked.ts';

@@ -1,8 +1,8 @@
 import { asInvoked, PROGRAM, replayFileCommand } from '../../core/base/text/commands.ts';
 import { duration } from '../../core/base/text/quantities.ts';
-import type { Diagnostic } from '../../core/runner/result.ts';
+import type { Diagnostic } from '../../core/runner/scenario-result.ts';
 import { findingName, seedsVerdict } from '../../core/verdicts/verdicts.ts';
-import { forbiddenMarkOf } from '../../operations/workers/jobs/shrink/forbidden-marks.ts';
+import { forbiddenMarkOf } from '../../operations/jobs/shrink/forbidden-marks.ts';
 import { type Painter, plainPainter } from '../../report/painter.ts';
 import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.ts';
 import { byVerdict, gateLines, isShownAfterPass, placeOf } from '../../report/reporters/gate.ts';

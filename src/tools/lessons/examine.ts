@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import type { ScenarioText } from '../../core/scenario/text/scenario-text.ts';
 import { commandVerdict } from '../../core/verdicts/verdicts.ts';
 import { diagnosticText } from '../../report/terminal/verdict.ts';

@@ -1,7 +1,7 @@
 import { limit } from '../../core/base/text/quantities.ts';
 import { metricNamed } from '../../core/metrics/metric.ts';
-import type { ExpectationResult, ScenarioResult } from '../../core/runner/result.ts';
 import { metricsOfScenario } from '../../core/runner/scenario-metrics.ts';
+import type { ExpectationResult, ScenarioResult } from '../../core/runner/scenario-result.ts';
 
 const STATISTICS: Readonly<Record<string, string>> = { min: 'lowest', mean: 'mean', p50: 'median', max: 'highest' };
 const SETTLE_EXPLAINED = '"Settle" is the last phase of a run, in which no new fault occurs.';

@@ -1,5 +1,5 @@
 import type { ClusterPicture } from '../../core/protocol/picture.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import { SteppedRun } from '../../core/runner/stepped-run.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { FAULT } from '../../core/sim/events/event.ts';

@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
-import type { RunViolation, TraceRow } from '../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { CommandError } from '../../core/scenario/text/step-syntax.ts';
 import { pictureOf } from '../../protocols/pictures.ts';

@@ -1,5 +1,5 @@
 import { instant } from '../../core/base/text/quantities.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { TraceContext } from '../../report/counterexample/trace-context.ts';
 import { requestInWords } from '../../report/narration/clients.ts';

@@ -1,5 +1,5 @@
 import { printable } from '../../core/base/text/display.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { attempt } from '../../report/counterexample/attempt.ts';
 import type { Caption } from '../../report/narration/caption.ts';

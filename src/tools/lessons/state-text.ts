@@ -1,8 +1,8 @@
 import { NOT_SYNCED } from '../../core/protocol/picture-labels.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
-import { aligned, logsAsText } from '../../report/figures/log-text.ts';
 import { drawnLogOf } from '../../report/narration/traced-disks.ts';
+import { aligned, logsAsText } from '../../report/slides/log-text.ts';
 import { hang, left, printable, widest, wrap } from '../../report/terminal/text.ts';
 import type { PictureText } from './picture-text.ts';
 

@@ -1,14 +1,14 @@
 import { UsageError } from '../../core/options/usage-error.ts';
 import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
-import type { ScenarioResult } from '../../core/runner/result.ts';
+import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { withoutPause } from '../../core/runner/turns.ts';
 import type { LayersInput } from '../../core/scenario/layers/layers.ts';
 import { countSeeds } from '../../core/scenario/sections/seeds.ts';
-import { Collector } from '../../operations/workers/jobs/seeds/collector.ts';
-import { planReruns } from '../../operations/workers/jobs/seeds/rerun-plan.ts';
-import { withReruns } from '../../operations/workers/jobs/seeds/reruns.ts';
-import { runOne } from '../../operations/workers/jobs/seeds/run-one.ts';
-import { eachSeed, selectSeeds } from '../../operations/workers/jobs/seeds/seeds.ts';
+import { Collector } from '../../operations/jobs/seeds/collector.ts';
+import { planReruns } from '../../operations/jobs/seeds/rerun-plan.ts';
+import { withReruns } from '../../operations/jobs/seeds/reruns.ts';
+import { runOne } from '../../operations/jobs/seeds/run-one.ts';
+import { eachSeed, selectSeeds } from '../../operations/jobs/seeds/seeds.ts';
 import { scenariosIn } from './witness.ts';
 
 /** The maximum number of seeds per variant. A page keeps the result of every run in memory. */

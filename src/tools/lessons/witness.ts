@@ -1,8 +1,8 @@
 import { printable } from '../../core/base/text/display.ts';
 import { transactionName } from '../../core/base/text/transaction-name.ts';
 import type { ProtocolDefinition } from '../../core/protocol/definition.ts';
-import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../core/runner/result.ts';
 import { runSeed } from '../../core/runner/run.ts';
+import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../core/runner/scenario-result.ts';
 import { resultOfSeed } from '../../core/runner/sweep/sweep.ts';
 import type { LayersInput } from '../../core/scenario/layers/layers.ts';
 import { loadScenarios, type Override } from '../../core/scenario/load.ts';

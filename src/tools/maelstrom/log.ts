@@ -1,5 +1,5 @@
 import { stringifyExact } from '../../core/models/exact-json.ts';
-import type { TraceRow } from '../../core/runner/result.ts';
+import type { TraceRow } from '../../core/runner/scenario-result.ts';
 import type { LogFlags } from './flags.ts';
 
 /** Yields the lines that `--log-stderr`, `--log-net-send` and `--log-net-recv` select from a trace. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, type Listener, type NodeId, type PropertyContext } from '../../../src/api/index.ts';
-import type { RunResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { scenariosOf } from '../../core/runner/scenario-of.ts';
 import loadBalancer, { Balancer, Server, type Work } from './load-balancer.ts';
 

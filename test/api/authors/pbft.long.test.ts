@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { scenariosOf } from '../../core/runner/scenario-of.ts';
 import pbft from './pbft.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
-import { catalogue } from '../../../src/cli/catalogue.ts';
+import { catalogue } from '../../../src/cli/commands/explain/catalogue.ts';
 import type { LivenessProperty } from '../../../src/core/checkers/liveness/property.ts';
 import { livenessProperties } from '../../../src/core/checkers/liveness/registry.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';

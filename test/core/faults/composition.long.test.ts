@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultDefinition } from '../../../src/core/faults/definition.ts';
 import { faults as vocabulary } from '../../../src/core/faults/registry.ts';
-import type { RunResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { raft } from '../../../src/protocols/consensus/raft/index.ts';
 import { sampled, sized } from '../../size.ts';
 import { scenarioOf } from '../runner/scenario-of.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { sized } from '../../size.ts';
 import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.ts';
 import { roles } from './roles-protocol.ts';

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawFaults, drawNetwork } from '../../../src/core/faults/nemesis.ts';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import type { Scenario } from '../../../src/core/scenario/scenario.ts';
-import { pinned } from '../../../src/operations/workers/jobs/shrink/pin.ts';
+import { pinned } from '../../../src/operations/jobs/shrink/pin.ts';
 import { sized } from '../../size.ts';
 import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.ts';
 import { roles } from './roles-protocol.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { scenarioSchema } from '../../../scripts/reference/json-schema.ts';
 import { scenarioReference } from '../../../scripts/reference/reference.ts';
-import { catalogue } from '../../../src/cli/catalogue.ts';
+import { catalogue } from '../../../src/cli/commands/explain/catalogue.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';
 import { faultInWords } from '../../../src/report/faults-in-words.ts';
 import { recorded, scenarioOf } from '../runner/scenario-of.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.ts';
 
 /** Runs three Raft servers with slow disks, so that writes become durable noticeably later. */

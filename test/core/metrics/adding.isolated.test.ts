@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { catalogue, protocolsWith } from '../../../src/cli/catalogue.ts';
+import { catalogue, protocolsWith } from '../../../src/cli/commands/explain/catalogue.ts';
 import { defineMetrics, type Meter, type MetricsDefinition, type Samples } from '../../../src/core/metrics/metric.ts';
 import { commonMetrics, metricsOf } from '../../../src/core/metrics/registry.ts';
 import { defineProtocol } from '../../../src/core/protocol/define.ts';

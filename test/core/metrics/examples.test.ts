@@ -1,8 +1,8 @@
 // Scenarios whose figures follow from their settings.
 import { describe, expect, it } from 'vitest';
 import { defineMetrics } from '../../../src/core/metrics/metric.ts';
-import type { ScenarioResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { ScenarioResult } from '../../../src/core/runner/scenario-result.ts';
 import { loadScenarios } from '../../../src/core/scenario/load.ts';
 import { scenariosIn } from '../../../src/operations/store/formats/read-report.ts';
 import { registryWith } from '../../../src/protocols/registry-with.ts';

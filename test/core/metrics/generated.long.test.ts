@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
 import { protocols } from '../../../src/protocols/registry.ts';
 import { sized } from '../../size.ts';

@@ -1,6 +1,6 @@
 // Questions whose answer is known, under loss, slowness, several faults and long timeouts.
 import { describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../../src/core/runner/result.ts';
+import type { ScenarioResult } from '../../../src/core/runner/scenario-result.ts';
 import { defaultReport, plainPainter } from '../../../src/report/index.ts';
 import { swept } from '../../relations/systems.ts';
 

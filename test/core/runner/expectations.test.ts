@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../../src/core/checkers/property.ts';
 import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
-import type { ExpectationResult, ScenarioResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { ExpectationResult, ScenarioResult } from '../../../src/core/runner/scenario-result.ts';
 import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
 import { Beating, beatingWith } from './faulty-protocol.ts';
 import { scenarioOf } from './scenario-of.ts';

@@ -3,7 +3,7 @@ import { runSeed } from '../../../src/core/runner/run.ts';
 import { MemoryStore } from '../../../src/core/runner/sweep/sweep.ts';
 import { loadScenarios } from '../../../src/core/scenario/load.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';
-import { Collector } from '../../../src/operations/workers/jobs/seeds/collector.ts';
+import { Collector } from '../../../src/operations/jobs/seeds/collector.ts';
 import { plainPainter } from '../../../src/report/painter.ts';
 import { defaultReport } from '../../../src/report/terminal/default-report.ts';
 

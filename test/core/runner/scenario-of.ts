@@ -1,6 +1,6 @@
 import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { formatProblem, loadScenarios } from '../../../src/core/scenario/index.ts';
 import type { Scenario } from '../../../src/core/scenario/scenario.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';

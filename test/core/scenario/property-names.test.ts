@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Host, type NodeId, protocols } from '../../../src/api/index.ts';
-import { catalogue } from '../../../src/cli/catalogue.ts';
+import { catalogue } from '../../../src/cli/commands/explain/catalogue.ts';
 import type { NodeClass } from '../../../src/core/protocol/definition.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
 import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';

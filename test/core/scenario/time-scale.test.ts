@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/core/runner/run.ts';
-import { subjectOf } from '../../../src/operations/workers/jobs/subject.ts';
+import { subjectOf } from '../../../src/operations/jobs/subject.ts';
 import { raft } from '../../../src/protocols/consensus/raft/index.ts';
 import { markdownReport } from '../../../src/report/reporters/markdown.ts';
 import { scaledTimeLines, scaledTimesOf } from '../../../src/report/terminal/scaled-times.ts';

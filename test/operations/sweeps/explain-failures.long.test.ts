@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import type { Subject } from '../../../src/operations/jobs/subject.ts';
 import { explainFailures } from '../../../src/operations/sweeps/explain-failures.ts';
-import type { Subject } from '../../../src/operations/workers/jobs/subject.ts';
-import type { WorkerPool } from '../../../src/operations/workers/pool/pool.ts';
-import { Stop } from '../../../src/operations/workers/pool/stop.ts';
+import type { WorkerPool } from '../../../src/operations/workers/pool.ts';
+import { Stop } from '../../../src/operations/workers/stop.ts';
 import { failed } from '../../report/fixtures.ts';
 
 it.each([

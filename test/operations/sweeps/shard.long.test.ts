@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { shardOf } from '../../../src/operations/sweeps/shard.ts';
-import { cpuLimit } from '../../../src/operations/workers/pool/cpu-limit.ts';
+import { cpuLimit } from '../../../src/operations/workers/cpu-limit.ts';
 
 const slurm = (id: number, min: number, max: number, count = max - min + 1) => ({
   SLURM_ARRAY_TASK_ID: `${id}`,

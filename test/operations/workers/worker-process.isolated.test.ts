@@ -1,9 +1,9 @@
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SAMPLES_FD } from '../../../src/operations/workers/pool/heartbeat.ts';
-import type { Response } from '../../../src/operations/workers/pool/messages.ts';
-import { WorkerProcess } from '../../../src/operations/workers/pool/process.ts';
+import { SAMPLES_FD } from '../../../src/operations/workers/heartbeat.ts';
+import type { Response } from '../../../src/operations/workers/messages.ts';
+import { WorkerProcess } from '../../../src/operations/workers/process.ts';
 
 const GRACE_MS = 5000;
 const PHASE_OF_EVENTS = 1;

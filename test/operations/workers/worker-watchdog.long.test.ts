@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Phase } from '../../../src/operations/workers/pool/heartbeat.ts';
-import { WorkerWatchdog } from '../../../src/operations/workers/pool/worker-watchdog.ts';
+import type { Phase } from '../../../src/operations/workers/heartbeat.ts';
+import { WorkerWatchdog } from '../../../src/operations/workers/worker-watchdog.ts';
 
 const HEAP = 2 ** 20;
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { library, written } from '../../api/built.ts';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';
 import { find, isSupported, replayIn, scenario, shell } from './scenarios.ts';

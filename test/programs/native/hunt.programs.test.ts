@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/core/runner/run.ts';
 import { withoutPause } from '../../../src/core/runner/turns.ts';
-import { userCode } from '../../../src/io/load-settings.ts';
+import { userCode } from '../../../src/io/process-state.ts';
 import { BaseScenario } from '../../../src/tools/hunt/generate/base-scenario.ts';
 import { probe } from '../../../src/tools/hunt/generate/probe.ts';
 import { DEFAULT_PROFILE } from '../../../src/tools/hunt/generate/profile.ts';

@@ -1,7 +1,7 @@
 import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { userCode } from '../../../src/io/load-settings.ts';
+import { userCode } from '../../../src/io/process-state.ts';
 import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.ts';
 import { cachedPreparation } from '../../../src/programs/native/node/preparations.ts';
 import { directoryImage } from '../../../src/programs/os/fs/image.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { fieldsOf, isKind } from '../../../src/programs/shared/observations/kinds.ts';
 import { reportedSafety } from '../../../src/programs/shared/observations/properties.ts';
 import { project, scenarioOf, simulate } from '../async/simulate.ts';

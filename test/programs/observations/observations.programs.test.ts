@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.ts';
 import { library } from '../../api/built.ts';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.ts';

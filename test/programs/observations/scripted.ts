@@ -1,4 +1,4 @@
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { project, scenarioOf, simulate } from '../async/simulate.ts';
 import { scenario } from '../native/scenarios.ts';
 

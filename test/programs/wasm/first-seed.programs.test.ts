@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { planReruns } from '../../../src/operations/jobs/seeds/rerun-plan.ts';
 import { loadSource } from '../../../src/operations/load/load.ts';
-import { planReruns } from '../../../src/operations/workers/jobs/seeds/rerun-plan.ts';
 
 function load(program: string, fields: object = {}) {
   const text = JSON.stringify({

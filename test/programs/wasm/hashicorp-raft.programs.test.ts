@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { library } from '../../api/built.ts';
 import { root, splitbrain } from '../../cli/binary.ts';
 import { sampled, sized } from '../../size.ts';

@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { isInPath } from '../../../src/io/search-path.ts';
 import { readArtifact } from '../../../src/operations/store/formats/read-artifact.ts';
 import { library, written } from '../../api/built.ts';

@@ -3,7 +3,7 @@ import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { library, written } from '../../api/built.ts';
 import { resultOfSeed, sharedWorker } from '../../api/shared-worker.ts';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.ts';

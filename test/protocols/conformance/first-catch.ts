@@ -1,8 +1,8 @@
 // Searches the bundled scenarios for a seed that exposes a planted bug.
 
 import type { BugDefinition } from '../../../src/core/protocol/definition.ts';
-import type { RunViolation } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunViolation } from '../../../src/core/runner/scenario-result.ts';
 import type { Scenario } from '../../../src/core/scenario/scenario.ts';
 import { DEMONSTRATION_SEEDS as SEEDS } from '../../../src/operations/load/demonstration.ts';
 import { bundledNamesOf, galleryOf } from './subjects.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
-import type { RunResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { SteppedRun } from '../../../src/core/runner/stepped-run.ts';
 import type { Scenario } from '../../../src/core/scenario/scenario.ts';
 import { sampled, sized } from '../../size.ts';

@@ -1,5 +1,5 @@
-import type { RunResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunResult } from '../../../src/core/runner/scenario-result.ts';
 import { type Loaded, loadScenarios } from '../../../src/core/scenario/index.ts';
 import type { Scenario } from '../../../src/core/scenario/scenario.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Diagnostic } from '../../../src/core/runner/result.ts';
+import type { Diagnostic } from '../../../src/core/runner/scenario-result.ts';
 import { SEEDS_PER_SCENARIO } from '../../../src/tools/hunt/generate/result.ts';
 import { library } from '../../api/built.ts';
 import { sharedWorker, withoutShrinking } from '../../api/shared-worker.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withoutPause } from '../../../src/core/runner/turns.ts';
-import { inspectWindows } from '../../../src/operations/workers/jobs/programs/windows.ts';
+import { inspectWindows } from '../../../src/operations/jobs/programs/windows.ts';
 import { diagnose } from '../../../src/report/index.ts';
 import { windowInWords } from '../../../src/report/processes/file-windows.ts';
 import { fileWindowsIn } from '../../../src/report/processes/find-windows.ts';

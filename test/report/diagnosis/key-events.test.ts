@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { notationOf } from '../../../src/report/counterexample/notation.ts';
 import { keyEventsBetween } from '../../../src/report/index.ts';
 import { scenariosOf } from '../../core/runner/scenario-of.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { unusualLogLines } from '../../../src/report/counterexample/log-lines.ts';
 
 const FAULT = 'a fault';

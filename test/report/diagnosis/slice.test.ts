@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { spaceTime } from '../../../src/report/diagnosis/space-time.ts';
 import { diagnose, plainPainter } from '../../../src/report/index.ts';
 import { widthOf } from '../../../src/report/terminal/text.ts';

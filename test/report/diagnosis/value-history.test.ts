@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { describeTrace } from '../../../src/report/counterexample/counterexample.ts';
 import { faultyValueOf } from '../../../src/report/diagnosis/faulty-value.ts';
 import { holds, holdsInMessage, occurrencesIn } from '../../../src/report/diagnosis/holds.ts';

@@ -1,4 +1,4 @@
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { type Facts, isDuration } from './facts.ts';
 
 /** Reports round their figures to three digits. */

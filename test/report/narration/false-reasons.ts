@@ -1,5 +1,5 @@
 import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { ballotOf, type Facts, isDuration } from './facts.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the claims read the messages and states of five protocols

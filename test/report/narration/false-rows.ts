@@ -1,5 +1,5 @@
 import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
-import type { RunViolation, TraceRow } from '../../../src/core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import type { TimelineRow } from '../../../src/report/counterexample/timeline.ts';
 import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.ts';
 import { namesEpoch, namesVoters } from './false-captions.ts';

@@ -1,5 +1,5 @@
 import { transactionName } from '../../../src/core/base/text/transaction-name.ts';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { ballotOf, isDuration } from './facts.ts';
 import type { Claim, Place } from './false-captions.ts';
 

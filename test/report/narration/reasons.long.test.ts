@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { ProtocolDefinition } from '../../../src/core/protocol/definition.ts';
 import { NodeNames } from '../../../src/core/runner/recording/node-names.ts';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { SteppedRun } from '../../../src/core/runner/stepped-run.ts';
 import { loadScenarios } from '../../../src/core/scenario/index.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';

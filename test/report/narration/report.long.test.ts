@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../../src/core/faults/registry.ts';
-import type { RunViolation } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { RunViolation } from '../../../src/core/runner/scenario-result.ts';
 import { resultOfSeed } from '../../../src/core/runner/sweep/sweep.ts';
 import { notationOf } from '../../../src/report/counterexample/notation.ts';
 import { diagnose } from '../../../src/report/diagnosis/index.ts';

@@ -1,14 +1,14 @@
 // The HTML report shows the terminal's figures and counterexample, and keeps a sweep's failure apart from a seed's.
 import { describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../../src/core/runner/result.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
+import type { ScenarioResult } from '../../../src/core/runner/scenario-result.ts';
 import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
 import type { FailureDetail } from '../../../src/report/failure.ts';
 import { defaultReport, plainPainter } from '../../../src/report/index.ts';
 import { sweepPage } from '../../../src/report/page/sweep-page.ts';
 import type { ReportContext } from '../../../src/report/reporters/reporter.ts';
 import { scenariosOf } from '../../core/runner/scenario-of.ts';
-import { reportOfSeed } from '../argument/reports.ts';
+import { reportOfSeed } from '../counterexample/reports.ts';
 
 const SEEDS = [1, 2, 3];
 const crash = {

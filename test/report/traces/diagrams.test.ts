@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../src/core/runner/scenario-result.ts';
 import { traceFormat } from '../../../src/operations/store/formats/trace-formats.ts';
 import { mermaid } from '../../../src/report/traces/mermaid.ts';
 import { shiviz } from '../../../src/report/traces/shiviz.ts';

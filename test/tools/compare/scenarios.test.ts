@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ExpectationResult } from '../../../src/core/runner/result.ts';
+import type { ExpectationResult } from '../../../src/core/runner/scenario-result.ts';
 import type { ReportedScenario } from '../../../src/report/results/reported-scenario.ts';
 import { compareScenarios } from '../../../src/tools/compare/compare.ts';
 import { comparisonReport } from '../../../src/tools/compare/report/report.ts';

@@ -6,8 +6,8 @@ import { chooseRun, type OneRun, type SeedChoice } from '../../../operations/loa
 import { pageOrder } from '../../../operations/load/page-request.ts';
 import { explainFailures } from '../../../operations/sweeps/explain-failures.ts';
 import { MOST_RECORDINGS } from '../../../operations/sweeps/record-for-report.ts';
-import { withPool } from '../../../operations/workers/pool/pool.ts';
-import { Stop } from '../../../operations/workers/pool/stop.ts';
+import { withPool } from '../../../operations/workers/pool.ts';
+import { Stop } from '../../../operations/workers/stop.ts';
 import { COLUMNS, type FailurePage, failurePage } from '../../../report/page/failure-page.ts';
 import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.ts';
 import { plainPainter } from '../../../report/painter.ts';

@@ -7,8 +7,8 @@ import { presentable } from '../../sim/plain-data.ts';
 import type { PendingTimer } from '../../sim/time/timers.ts';
 import type { Status, World } from '../../sim/world.ts';
 import { severityOf } from '../../verdicts/table.ts';
+import { published, type SeedFact } from '../facts/seed-facts.ts';
 import type { Extent, RunResult, RunViolation } from '../run-result.ts';
-import { published, type SeedFact } from '../verdict/seed-facts.ts';
 import { isSameFinding } from './findings.ts';
 
 /** A violation with the state of every server at that moment. */

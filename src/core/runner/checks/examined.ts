@@ -4,9 +4,9 @@ import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballot
 import type { Scenario } from '../../scenario/scenario.ts';
 import { listenerMethod } from '../../sim/listening/listener.ts';
 import type { Simulation } from '../../sim/simulation.ts';
+import { idleFact, type SeedFact } from '../facts/seed-facts.ts';
 import { timesOf } from '../liveness/ledger-totals.ts';
 import type { Counts, RunResult } from '../run-result.ts';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
 import { ballotsUnder } from './decision-watch.ts';
 import type { Observers } from './observers.ts';
 import { unusedCallbacks } from './property-mistakes.ts';

@@ -3,10 +3,10 @@ import { NOT_SIMULATED } from '../../plugin/check-names.ts';
 import type { Position, Scenario } from '../../scenario/scenario.ts';
 import type { Scope } from '../../verdicts/table.ts';
 import type { PercentileInterval } from '../expectation-result.ts';
+import { type Fact, IN_REASON } from '../facts/facts.ts';
 import { STEPS } from '../steps/example-error.ts';
 import type { Evidence } from '../sweep/evidence.ts';
 import { seedCount } from '../sweep/wording.ts';
-import { type Fact, IN_REASON } from '../verdict/facts.ts';
 
 export interface Case {
   readonly scenario: Scenario;

@@ -11,14 +11,14 @@ import type { MetricExpectation, Position, Scenario } from '../../scenario/scena
 import { countSeeds } from '../../scenario/sections/seeds.ts';
 import type { Scope } from '../../verdicts/table.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
+import { type Fact, IN_REASON, textOf, unmetVerdict } from '../facts/facts.ts';
+import { isPart } from '../facts/scope.ts';
 import { pluginOf } from '../plugin.ts';
 import type { Counts } from '../run-result.ts';
 import { deadlineName, inapplicableIn } from '../sweep/drill-checks.ts';
 import type { ExaminedTotals } from '../sweep/examined-totals.ts';
 import { howToDecide, intervalOf, possibleValues, tooFewSeeds } from '../sweep/uncertainty.ts';
 import { seedCount } from '../sweep/wording.ts';
-import { type Fact, IN_REASON, textOf, unmetVerdict } from '../verdict/facts.ts';
-import { isPart } from '../verdict/scope.ts';
 import { needsHistory } from './check-traits.ts';
 import { compareWithBound, statisticOf } from './compare-with-bound.ts';
 import { checkEventually } from './eventually.ts';

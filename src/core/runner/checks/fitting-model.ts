@@ -3,7 +3,7 @@ import { namesOf } from '../../histories/operation-events.ts';
 import { recogniseModel } from '../../histories/recognise.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { History } from '../../workloads/history.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 
 /** Whether programs report operations whose results the scenario neither checks nor declares to be unchecked. */
 export function lacksWorkload({ clients, expect }: Scenario): boolean {

@@ -5,7 +5,7 @@ import type { Listener } from '../../sim/listening/listener.ts';
 import type { Observations } from '../../sim/listening/observation.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { World } from '../../sim/world.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 
 /** Notices if the first fault of a run strikes a cluster that is still starting. */
 export class FormationWatch implements Listener, FaultWatcher {

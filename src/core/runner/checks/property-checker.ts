@@ -3,10 +3,10 @@ import { isBuiltIn, type PropertyContext, type PropertyDefinition, type Violatio
 import type { Listener } from '../../sim/listening/listener.ts';
 import type { World } from '../../sim/world.ts';
 import type { FactKind } from '../../verdicts/table.ts';
+import { isUndecided } from '../facts/seed-facts.ts';
 import { Ledger } from '../liveness/ledger.ts';
 import { promisedObligation } from '../liveness/obligation.ts';
 import { stackWithinRun } from '../stack.ts';
-import { isUndecided } from '../verdict/seed-facts.ts';
 import { CheckLog, type RecordedViolation } from './check-log.ts';
 import { isSameFinding } from './findings.ts';
 import { contextOf, type Watched } from './property-context.ts';

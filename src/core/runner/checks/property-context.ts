@@ -2,7 +2,7 @@
 import type { PropertyContext, Violation } from '../../checkers/property.ts';
 import type { NodeId } from '../../sim/message.ts';
 import type { HistoryRecorder } from '../../workloads/history-recorder.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 import type { CheckLog, TimersOf } from './check-log.ts';
 import type { RunningProperty } from './running-property.ts';
 

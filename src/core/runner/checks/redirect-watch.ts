@@ -2,7 +2,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { Listener } from '../../sim/listening/listener.ts';
 import type { NodeId } from '../../sim/message.ts';
 import type { World } from '../../sim/world.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 
 /** Notices if a redirect makes a client begin its later operations at a server that `clients.ask` does not list. */
 export class RedirectWatch implements Listener {

@@ -2,9 +2,9 @@ import { assert } from '../../base/assert.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type Row, type Scope, table } from '../../verdicts/table.ts';
 import type { Diagnostic } from '../diagnostic.ts';
+import { diagnosticWith } from '../facts/facts.ts';
 import type { RunResult } from '../run-result.ts';
 import { whichSeeds } from '../sweep/wording.ts';
-import { diagnosticWith } from '../verdict/facts.ts';
 import type { AnyRule, Finding, Tally } from './rule.ts';
 
 const sharedKinds: Readonly<Record<string, Row>> = table;

@@ -2,11 +2,11 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { InconclusiveKind } from '../../verdicts/kinds.ts';
 import type { FactKind, Row, Scope } from '../../verdicts/table.ts';
-import type { ScenarioResult } from '../result.ts';
+import type { FactDetails } from '../facts/facts.ts';
 import type { RunResult } from '../run-result.ts';
+import type { ScenarioResult } from '../scenario-result.ts';
 import type { Swept } from '../sweep/control-variants.ts';
 import type { whichSeeds } from '../sweep/wording.ts';
-import type { FactDetails } from '../verdict/facts.ts';
 
 /** What a sweep knows once its seeds have run and its expectations have been checked. */
 export interface Totals

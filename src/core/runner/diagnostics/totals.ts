@@ -3,7 +3,7 @@ import { progress } from '../../checkers/liveness/progress.ts';
 import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
 import { total } from '../checks/examined.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
-import { isPart } from '../verdict/scope.ts';
+import { isPart } from '../facts/scope.ts';
 import type { Totals } from './rule.ts';
 
 type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds'>;

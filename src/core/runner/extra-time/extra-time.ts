@@ -10,6 +10,7 @@ import type { Contacts } from '../../workloads/client.ts';
 import { isWaivedByGap } from '../checks/failures.ts';
 import { isExpected } from '../checks/findings.ts';
 import type { Observers } from '../checks/observers.ts';
+import { isUndecided } from '../facts/seed-facts.ts';
 import type { Check } from '../liveness/checks.ts';
 import type { Ledger, Overdue } from '../liveness/ledger.ts';
 import type { Tolerance } from '../liveness/obligation.ts';
@@ -19,7 +20,6 @@ import type { ObservedRun } from '../observed-run.ts';
 import { outageRuleOf } from '../recording/outage-rule.ts';
 import type { RunOptions } from '../run-options.ts';
 import type { Interruptible } from '../turns.ts';
-import { isUndecided } from '../verdict/seed-facts.ts';
 import { endRandomLoss } from './end-random-loss.ts';
 import { type TimeLimits, timeLimitsOf } from './time-limits.ts';
 

@@ -1,7 +1,7 @@
 import type { Microseconds } from '../../sim/message.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 import type { Answer } from '../liveness/ledger.ts';
 import type { Interruptible } from '../turns.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
 import type { ExtraTime } from './extra-time.ts';
 
 /** Something that a system must reach after the faults. */

@@ -6,7 +6,7 @@ import type { EventuallyExpectation } from '../../scenario/scenario.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { World } from '../../sim/world.ts';
 import type { CheckLog } from '../checks/check-log.ts';
-import { idleFact, isStop, type SeedFact } from '../verdict/seed-facts.ts';
+import { idleFact, isStop, type SeedFact } from '../facts/seed-facts.ts';
 import { leftOutBy } from './left-out.ts';
 import type { Obligation } from './obligation.ts';
 

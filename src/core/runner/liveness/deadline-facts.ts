@@ -4,7 +4,7 @@ import { duration, instant } from '../../base/text/quantities.ts';
 import { isBuiltIn, type Violation } from '../../checkers/property.ts';
 import { describeFault } from '../../faults/describe-fault.ts';
 import type { Microseconds } from '../../sim/message.ts';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
+import { idleFact, type SeedFact } from '../facts/seed-facts.ts';
 import { type Deadline, type EndedDeadline, isPostponed, isTrial, type Missed } from './deadline.ts';
 import { judge, type Result } from './judge.ts';
 import { hasEvidence } from './obligation.ts';

@@ -1,4 +1,4 @@
-// The rule for liveness. test/core/runner/verdict/judge.test.ts describes the rows, and docs/reference/liveness.md the common ones.
+// The rule for liveness. test/core/runner/facts/judge.test.ts describes the rows, and docs/reference/liveness.md the common ones.
 
 import { type FactKind, severityOf } from '../../verdicts/table.ts';
 import { evidenceOf, hasEvidence, type ObligationEvidence, type ObligationRecord } from './obligation.ts';

@@ -9,7 +9,7 @@ import type { Listener } from '../../sim/listening/listener.ts';
 import { isReflectedIn } from '../../sim/membership.ts';
 import type { World } from '../../sim/world.ts';
 import type { PropertyChecker } from '../checks/property-checker.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 import { Checks, isDerived } from './checks.ts';
 import { deadlineFacts, unwatchedFact } from './deadline-facts.ts';
 import { EndedDeadlines } from './ended-deadlines.ts';

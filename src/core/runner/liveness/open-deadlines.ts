@@ -6,7 +6,7 @@ import type { EventuallyExpectation } from '../../scenario/scenario.ts';
 import { hasDeadline, hasDefaultLimit } from '../../scenario/sections/eventually.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { World } from '../../sim/world.ts';
-import type { SeedFact } from '../verdict/seed-facts.ts';
+import type { SeedFact } from '../facts/seed-facts.ts';
 import type { Check, Checks } from './checks.ts';
 import { type Deadline, type Ending, endingWhenDue, endingWhenRunEnds, isPostponed, isTrial } from './deadline.ts';
 import { sharedWindowFact } from './deadline-facts.ts';

@@ -3,7 +3,7 @@ import { mayStopLine } from '../../scenario/sections/may-stop.ts';
 import type { NodeId } from '../../sim/message.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.ts';
+import { idleFact, type SeedFact } from '../facts/seed-facts.ts';
 
 const NOTHING: MayStop = { classes: [], operations: [], keys: [], clients: [], servers: [] };
 

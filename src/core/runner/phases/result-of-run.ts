@@ -2,6 +2,9 @@ import { seedVerdict } from '../../verdicts/verdicts.ts';
 import { examinedIn } from '../checks/examined.ts';
 import { isExpected } from '../checks/findings.ts';
 import { asksFor } from '../checks/observers.ts';
+import { factsOfRun } from '../facts/run-facts.ts';
+import { violationsOf } from '../facts/run-violations.ts';
+import { published } from '../facts/seed-facts.ts';
 import type { LiveRun } from '../live-run.ts';
 import { ledgerTotalsOf } from '../liveness/ledger-totals.ts';
 import type { ObservedRun } from '../observed-run.ts';
@@ -9,9 +12,6 @@ import { explanationOf } from '../outages/explanation.ts';
 import { resumptionOf } from '../recording/resumption.ts';
 import type { RunResult, RunViolation } from '../run-result.ts';
 import type { SealedResult } from '../sealed-result.ts';
-import { factsOfRun } from '../verdict/run-facts.ts';
-import { violationsOf } from '../verdict/run-violations.ts';
-import { published } from '../verdict/seed-facts.ts';
 import { sealedResultOf } from './seal.ts';
 
 /** Judges a run by what its checks and experiments have reported. The result is plain data. */

@@ -16,10 +16,10 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { Distribution } from '../../sim/random/distribution.ts';
 import { compareWithBound } from '../checks/compare-with-bound.ts';
+import { type SeedFact, withFacts } from '../facts/seed-facts.ts';
 import { runSeedInterruptibly } from '../run.ts';
 import type { RunResult, RunViolation, ShiftedRun } from '../run-result.ts';
 import type { Interruptible } from '../turns.ts';
-import { type SeedFact, withFacts } from '../verdict/seed-facts.ts';
 import { mayProlongFault, multiplesOf, startOf } from './stagger.ts';
 
 /**

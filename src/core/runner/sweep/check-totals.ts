@@ -1,7 +1,7 @@
 import type { Model } from '../../models/model.ts';
 import { Findings } from '../checks/findings.ts';
+import { isUndecided } from '../facts/seed-facts.ts';
 import type { RunResult } from '../run-result.ts';
-import { isUndecided } from '../verdict/seed-facts.ts';
 import { ExaminedTotals } from './examined-totals.ts';
 import { byName, type FactTally, FactTotals } from './fact-totals.ts';
 

@@ -1,6 +1,6 @@
 import { withWarnings } from '../../sim/warnings.ts';
+import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../facts/seed-facts.ts';
 import type { RunResult } from '../run-result.ts';
-import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.ts';
 import { SeedTally } from './seed-tally.ts';
 
 const QUALIFYING = ['violated-when-shifted', 'undeclared-stop', 'may-stop'] as const;

@@ -1,8 +1,8 @@
 import { TESTS } from '../../plugin/check-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { whyUnfinished } from '../checks/unfinished-test.ts';
+import { withFacts } from '../facts/seed-facts.ts';
 import type { ProgramEnd, RunResult } from '../run-result.ts';
-import { withFacts } from '../verdict/seed-facts.ts';
 import { SeedTally } from './seed-tally.ts';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.ts';
-import type { ScenarioResult } from '../result.ts';
+import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../facts/facts.ts';
+import type { ScenarioResult } from '../scenario-result.ts';
 import { seedCount } from '../sweep/wording.ts';
-import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.ts';
 import { CUT_SHORT, isUnfinished, type Threshold, UNTESTED } from './threshold.ts';
 
 /** Adds the result of a search to the sweep of its answer. Its facts reach every kind of report. */

@@ -9,7 +9,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { latest } from '../../scenario/sections/faults/schedule.ts';
 import type { Verdict } from '../../verdicts/verdicts.ts';
 import { compareWithBound } from '../checks/compare-with-bound.ts';
-import type { ScenarioResult } from '../result.ts';
+import type { ScenarioResult } from '../scenario-result.ts';
 import { seedCount } from '../sweep/wording.ts';
 import { inOrder, type Tried } from './search.ts';
 import { CUT_SHORT, type Threshold, UNTESTED } from './threshold.ts';

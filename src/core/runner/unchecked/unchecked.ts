@@ -7,7 +7,7 @@ import type { Scenario, UsualCheck } from '../../scenario/scenario.ts';
 import type { UncheckedProperty } from '../../verdicts/unchecked.ts';
 import { isWrittenByUser } from '../checks/check-traits.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
-import type { ScenarioResult } from '../result.ts';
+import type { ScenarioResult } from '../scenario-result.ts';
 import { whichSeeds } from '../sweep/wording.ts';
 import { type Why, whyOmitted, withoutLoad } from './reasons.ts';
 

@@ -4,8 +4,8 @@ import { hasUserClasses } from '../../../core/protocol/built-in.ts';
 import { customProtocolPath } from '../../../core/scenario/load.ts';
 import { checkInstallation } from '../../../io/build-tools.ts';
 import { entryModule } from '../../../io/package-root.ts';
-import type { Isolation } from '../../workers/jobs/job.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
+import type { Isolation } from '../../jobs/job.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import { compileSubmission, isolated } from './isolation.ts';
 import { watchModuleState } from './module-state.ts';
 

@@ -3,7 +3,7 @@ import { UsageError } from '../../../core/options/usage-error.ts';
 import { locateScenario } from '../../../io/bundled-paths.ts';
 import { findFiles } from '../../../io/files.ts';
 import { localModules } from '../../../io/imports.ts';
-import type { Changes } from '../../workers/jobs/subject.ts';
+import type { Changes } from '../../jobs/subject.ts';
 import { namedCodeOf } from '../code-files.ts';
 import { readSources } from '../load.ts';
 import { baseFilesOf, configPathsOf } from '../referenced-files.ts';

@@ -21,7 +21,7 @@ import { bundledFile } from '../../../io/bundled-paths.ts';
 import { forwardSlashes } from '../../../io/files.ts';
 import { readText } from '../../../io/text-file.ts';
 import { reporters } from '../../../report/reporters/registry.ts';
-import { atLeastOne, parseRanges } from '../../workers/jobs/seeds/seeds.ts';
+import { atLeastOne, parseRanges } from '../../jobs/seeds/seeds.ts';
 import { parseDuration } from '../duration.ts';
 import { InvalidScenarioError } from '../select.ts';
 

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { reloadProtocols } from '../../../io/load-settings.ts';
-import type { Changes } from '../../workers/jobs/subject.ts';
-import { Stop } from '../../workers/pool/stop.ts';
+import { reloadProtocols } from '../../../io/process-state.ts';
+import type { Changes } from '../../jobs/subject.ts';
+import { Stop } from '../../workers/stop.ts';
 import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies.ts';
 
 // Files are polled by path. Unlike file system events, polling also works if an editor saves by renaming, if a

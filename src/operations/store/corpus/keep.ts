@@ -1,13 +1,13 @@
 import { invocation } from '../../../core/base/text/commands.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
-import type { ScenarioResult } from '../../../core/runner/result.ts';
+import type { ScenarioResult } from '../../../core/runner/scenario-result.ts';
 import { STEPS } from '../../../core/runner/steps/example-error.ts';
 import { OutputError } from '../../../io/write-all.ts';
 import { labelOf } from '../../../report/label.ts';
 import { quoted } from '../../../report/reproduce.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import type { OnWarning } from '../../options.ts';
 import { shrinkRun } from '../../shrink.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
 import { artifactNames } from '../formats/artifact.ts';
 import type { Corpus } from './corpus.ts';
 import { attemptText, type Rerun } from './rerun.ts';

@@ -1,9 +1,9 @@
 // Another release may run a seed differently, so a regression that it saved can pass although its bug remains.
 
 import { version } from '../../../core/base/version.ts';
-import type { Diagnostic, ScenarioResult } from '../../../core/runner/result.ts';
-import { diagnosticOf } from '../../../core/runner/verdict/facts.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
+import { diagnosticOf } from '../../../core/runner/facts/facts.ts';
+import type { Diagnostic, ScenarioResult } from '../../../core/runner/scenario-result.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import { attemptText, rerunLoaded } from './rerun.ts';
 import type { RerunPlan } from './rerun-plan.ts';
 

@@ -1,13 +1,13 @@
 // A shrunk scenario names exact nodes and times, so a harmless change to the code can make it miss its bug. A corpus
 // therefore also keeps the original scenario, whose random faults and triggers adapt to the new timing.
 
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import { workOf } from '../../../core/runner/work.ts';
 import type { Document } from '../../../core/scenario/text/document.ts';
+import type { FailureRate } from '../../jobs/shrink/failure-rate-job.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import { movedTo, type SmallestScenario } from '../../shrink.ts';
-import type { FailureRate } from '../../workers/jobs/shrink/failure-rate-job.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
-import { basicJobs } from '../../workers/pool/jobs.ts';
+import { basicJobs } from '../../workers/jobs.ts';
 import { writeRegression } from '../formats/regression-file.ts';
 import type { RerunPlan } from './rerun-plan.ts';
 

@@ -1,5 +1,5 @@
-import type { WorkerPool } from '../../workers/pool/pool.ts';
-import type { Stop } from '../../workers/pool/stop.ts';
+import type { WorkerPool } from '../../workers/pool.ts';
+import type { Stop } from '../../workers/stop.ts';
 
 export interface RerunPlan {
   readonly pool: WorkerPool;

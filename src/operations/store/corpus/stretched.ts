@@ -6,8 +6,8 @@ import { isRecord } from '../../../core/models/json.ts';
 import type { RunViolation } from '../../../core/runner/run-result.ts';
 import { type Document, loadScenarios } from '../../../core/scenario/index.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
-import { durationOf } from '../../workers/jobs/shrink/times.ts';
-import { GENERATED, type Subject, subjectOf } from '../../workers/jobs/subject.ts';
+import { durationOf } from '../../jobs/shrink/times.ts';
+import { GENERATED, type Subject, subjectOf } from '../../jobs/subject.ts';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
 const TIMES = ['at', 'for', 'every', 'between', 'cooldown'];

@@ -1,11 +1,11 @@
 // This module imports nothing from Node, because the player also writes artifacts.
 
 import { version } from '../../../core/base/version.ts';
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import type { Schedule } from '../../../core/runner/steps/schedule.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../../programs/index.ts';
-import type { Changes, ScenarioSource } from '../../workers/jobs/subject.ts';
+import type { Changes, ScenarioSource } from '../../jobs/subject.ts';
 
 const SCHEMA_VERSION = 2;
 

@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult } from '../../../core/runner/result.ts';
+import type { RunResult, ScenarioResult } from '../../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { findingName } from '../../../core/verdicts/verdicts.ts';
 import { OutputError } from '../../../io/write-all.ts';

@@ -1,6 +1,6 @@
 import { printable } from '../../../core/base/text/display.ts';
 import { version } from '../../../core/base/version.ts';
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import type { Artifact } from './artifact-document.ts';
 
 /** Reports whether this build reproduces the artifact's run, and if not, whether the seed still fails. */

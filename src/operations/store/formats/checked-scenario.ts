@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../../core/runner/result.ts';
+import type { ScenarioResult } from '../../../core/runner/scenario-result.ts';
 
 /**
  * The result of all seeds of one scenario, as in the JSON report (`schema/report.json`). Times are in milliseconds. A

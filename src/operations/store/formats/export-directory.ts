@@ -20,7 +20,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Interruptible } from '../../../core/runner/turns.ts';
 import { reasonOf } from '../../../io/sink.ts';
-import type { Entry, WriteEntries } from '../../workers/jobs/programs/exports.ts';
+import type { Entry, WriteEntries } from '../../jobs/programs/exports.ts';
 
 const DIRECTORY = 'directory';
 const CHUNKS_A_TURN = 64;

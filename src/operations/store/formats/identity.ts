@@ -5,8 +5,8 @@ import type { Document } from '../../../core/scenario/text/document.ts';
 import { buildIdentity, hashOf } from '../../../io/build-identity.ts';
 import { isFile } from '../../../io/files.ts';
 import { binariesOf } from '../../../programs/index.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import { programHomeOf } from '../../load/program-home.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
 export type Identity = {

@@ -3,8 +3,8 @@
 import { duration } from '../../../core/base/text/quantities.ts';
 import { progress } from '../../../core/checkers/liveness/progress.ts';
 import { CLIENT_OUTAGE } from '../../../core/metrics/availability/outage-metrics.ts';
-import type { RunResult } from '../../../core/runner/result.ts';
-import { factsOf, withFacts } from '../../../core/runner/verdict/seed-facts.ts';
+import { factsOf, withFacts } from '../../../core/runner/facts/seed-facts.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 
 /** Adds that fact to a stored run in which a client waited longer than `progress` allows at any time. */

@@ -1,6 +1,6 @@
 import { revisedBetween } from '../../../core/metrics/metric.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
-import type { Shard } from '../../workers/jobs/seeds/seeds.ts';
+import type { Shard } from '../../jobs/seeds/seeds.ts';
 import type { ShardReport } from './read-report.ts';
 import type { StoredScenario } from './report-schema.ts';
 

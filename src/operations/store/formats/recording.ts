@@ -3,8 +3,8 @@ import { forStoring, invocation } from '../../../core/base/text/commands.ts';
 import { withoutSecrets } from '../../../core/base/text/secrets.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
 import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
-import type { TraceRow } from '../../../core/runner/result.ts';
 import type { SeedRun } from '../../../core/runner/run.ts';
+import type { TraceRow } from '../../../core/runner/scenario-result.ts';
 import { resultOfSeed } from '../../../core/runner/sweep/sweep.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { withoutHome } from '../../../io/home.ts';
@@ -13,7 +13,7 @@ import type { Order, ScheduleFile } from '../../../report/page/opening.ts';
 import { outcomeOfSchedule, outcomeOfSeed } from '../../../report/page/outcome.ts';
 import { MOST_RECORDED_ROWS, type RecordedRun } from '../../../report/page/recorded-run.ts';
 import { replayFileCommand, reproduceCommand } from '../../../report/reproduce.ts';
-import { SHORTEN_RUN, tooLongForPage } from '../../workers/jobs/record.ts';
+import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.ts';
 import { jsonLines } from './json-lines.ts';
 import { readTrace, settingOfTrace } from './trace-file.ts';
 

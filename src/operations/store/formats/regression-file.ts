@@ -1,6 +1,6 @@
 import { version } from '../../../core/base/version.ts';
 import { type Document, writeDocument } from '../../../core/scenario/text/document.ts';
-import type { Subject } from '../../workers/jobs/subject.ts';
+import type { Subject } from '../../jobs/subject.ts';
 import { storedRegression } from '../secrets/stored-sources.ts';
 
 /** Formats a saved failure. It records this release, so that a later one can migrate it. */

@@ -3,7 +3,7 @@ import { LATENCY, type LatencyRange } from '../../../core/metrics/availability/o
 import { CAVEAT_KINDS } from '../../../core/metrics/caveats/caveat.ts';
 import { NO_FAULT } from '../../../core/metrics/metric.ts';
 import { decodeSubset } from '../../../core/metrics/statistics/subset-counts.ts';
-import type { Diagnostic, RunResult } from '../../../core/runner/result.ts';
+import type { Diagnostic, RunResult } from '../../../core/runner/scenario-result.ts';
 import { SUBJECTS, SYMPTOMS } from '../../../core/verdicts/fact-details.ts';
 import type { RemarkKind } from '../../../core/verdicts/kinds.ts';
 import { type FactKind, table } from '../../../core/verdicts/table.ts';

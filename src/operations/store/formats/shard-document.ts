@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { JsonObject } from '../../../report/index.ts';
+import type { Shard } from '../../jobs/seeds/seeds.ts';
 import type { Filter } from '../../load/filter.ts';
 import type { Changes, ScenarioSource } from '../../load/load.ts';
-import type { Shard } from '../../workers/jobs/seeds/seeds.ts';
 import { stored } from '../secrets/stored-sources.ts';
 
 /** The metadata that tells `merge` which sweep a shard belongs to and which part of the sweep it covers. */

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { invocation } from '../../../core/base/text/commands.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
-import type { TraceRow } from '../../../core/runner/result.ts';
+import type { TraceRow } from '../../../core/runner/scenario-result.ts';
 import { readText } from '../../../io/text-file.ts';
 import { byName } from '../../../report/faults-in-words.ts';
 import type { TraceSetting } from '../../../report/traces/trace-setting.ts';

@@ -11,7 +11,7 @@ import type { Override } from '../../../core/scenario/load.ts';
 import { textsOf } from '../../../core/scenario/text/scenario-text.ts';
 import { textOf } from '../../../core/scenario/text/tree.ts';
 import { programDirectoryOf } from '../../../programs/index.ts';
-import type { ScenarioSource } from '../../workers/jobs/subject.ts';
+import type { ScenarioSource } from '../../jobs/subject.ts';
 import { dotenvVariables } from './dotenv-files.ts';
 import { canBeSecret, isSensitiveName } from './kinds.ts';
 import { ownTextsAmong } from './own-text.ts';

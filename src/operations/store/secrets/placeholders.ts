@@ -8,7 +8,7 @@ import { UsageError } from '../../../core/options/usage-error.ts';
 import type { Override } from '../../../core/scenario/load.ts';
 import { withTexts } from '../../../core/scenario/text/scenario-text.ts';
 import { hashText } from '../../../core/sim/hash.ts';
-import type { ScenarioSource } from '../../workers/jobs/subject.ts';
+import type { ScenarioSource } from '../../jobs/subject.ts';
 import { layersOf, variablesOfFlags } from './find-secrets.ts';
 import { isCredential } from './kinds.ts';
 import { withParts } from './parts.ts';

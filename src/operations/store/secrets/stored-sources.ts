@@ -8,8 +8,8 @@ import { pathFrom, textsOf, withTexts } from '../../../core/scenario/text/scenar
 import { forwardSlashes, isFile } from '../../../io/files.ts';
 import { privateHome, withoutHome } from '../../../io/home.ts';
 import { readText } from '../../../io/text-file.ts';
+import type { ScenarioSource, Subject } from '../../jobs/subject.ts';
 import { withReferencedFiles } from '../../load/referenced-files.ts';
-import type { ScenarioSource, Subject } from '../../workers/jobs/subject.ts';
 import { layersOf, secretsOf, variablesOf } from './find-secrets.ts';
 import { withoutComments, withoutIgnoredValues } from './omissions.ts';
 import {

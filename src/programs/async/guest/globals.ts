@@ -1,5 +1,5 @@
 import * as webStreams from 'web-streams-polyfill';
-import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
+import nodeGlobals from '../recorded-names/globals.json' with { type: 'json' };
 import { fromAsync, identifyAsyncFunctions } from './async-function.ts';
 import { simulateAtomics } from './atomics.ts';
 import { borrowedGlobals } from './borrowed.ts';

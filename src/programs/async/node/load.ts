@@ -6,8 +6,8 @@ import type { AsyncPrograms, ProtocolDefinition } from '../../../core/protocol/d
 import { withoutPause } from '../../../core/runner/turns.ts';
 import { timerCaches } from '../../../core/scenario/periods/probe.ts';
 import { CustomProtocolError } from '../../../io/custom-protocol-error.ts';
-import { userCode } from '../../../io/load-settings.ts';
 import { cachedProbe } from '../../../io/probe-results.ts';
+import { userCode } from '../../../io/process-state.ts';
 import type { CarriedModules } from '../../../report/page/opening.ts';
 import { NotSimulatedError } from '../../shared/errors.ts';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../define.ts';

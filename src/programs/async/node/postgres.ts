@@ -5,7 +5,7 @@ import module from 'node:module';
 import { dirname, join } from 'node:path';
 import { readCached, writeCached } from '../../../io/cache.ts';
 import { CustomProtocolError } from '../../../io/custom-protocol-error.ts';
-import { skipWebAssemblyOptimisation } from '../../../io/engine.ts';
+import { skipWebAssemblyOptimisation } from '../../../io/v8.ts';
 import type { Database } from '../port.ts';
 import { SESSION_NOTICE } from '../postgres-options.ts';
 import { type Emscripten, snapshotOf } from './postgres-snapshot.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import vm from 'node:vm';
 import { readCached, writeCached } from '../../../io/cache.ts';
-import { limitHeapGrowth } from '../../../io/engine.ts';
+import { limitHeapGrowth } from '../../../io/v8.ts';
 import { NotSimulatedError } from '../../shared/errors.ts';
 import type { StartProcess } from '../guest/runtime.ts';
 import type { ProgramCode } from '../guest/system.ts';

@@ -7,7 +7,7 @@ import { deserialize, serialize } from 'node:v8';
 import { printable } from '../../../core/base/text/display.ts';
 import { buildIdentity } from '../../../io/build-identity.ts';
 import { readCached, writeCached } from '../../../io/cache.ts';
-import { userCode } from '../../../io/load-settings.ts';
+import { userCode } from '../../../io/process-state.ts';
 import { type DirectoryImage, type Image, PAGE_BYTES } from '../../os/fs/image.ts';
 import type { Prepared } from '../../servers/preparation.ts';
 import { type InstalledSoftware, type Observations, processorModel } from './installed-software.ts';

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join, parse, relative } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { cachePathOf, replaceEntry } from '../../../io/cache.ts';
-import { userCode } from '../../../io/load-settings.ts';
+import { userCode } from '../../../io/process-state.ts';
 import { overlayForDependencies } from './go-dependencies.ts';
 import { type Overlay, overlayForLibrary } from './go-overlay.ts';
 import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.ts';

@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { GoBuild } from '../../../core/protocol/definition.ts';
-import { tuneWebAssembly } from '../../../io/engine.ts';
-import { userCode } from '../../../io/load-settings.ts';
+import { userCode } from '../../../io/process-state.ts';
+import { tuneWebAssembly } from '../../../io/v8.ts';
 import type { GoTarget } from '../../servers/options.ts';
 import { problemWithNativePrograms } from '../../shared/node/platforms.ts';
 import { compileGo, UnsupportedModule } from '../go-module.ts';

@@ -1,4 +1,4 @@
-import type { RunViolation } from '../../../core/runner/result.ts';
+import type { RunViolation } from '../../../core/runner/scenario-result.ts';
 import type { Anchors } from '../anchors.ts';
 import type { Disturbance } from '../relevant-faults.ts';
 import type { Step } from '../step.ts';

@@ -1,7 +1,7 @@
 // A report may say that a server lacks a value only if the value would have been visible in the server's data.
 
 import { DISK_WRITES } from '../../../core/models/durable-writes.ts';
-import type { TraceRow } from '../../../core/runner/result.ts';
+import type { TraceRow } from '../../../core/runner/scenario-result.ts';
 import { changeOf } from '../../counterexample/disk-changes.ts';
 import { fileRecordOf, isUnreached } from '../../processes/file-records.ts';
 import { isControlSegment } from '../../processes/segments.ts';

@@ -1,4 +1,4 @@
-import type { RunViolation, TraceRow } from '../../../core/runner/result.ts';
+import type { RunViolation, TraceRow } from '../../../core/runner/scenario-result.ts';
 import { leavesOf } from '../../counterexample/message-fields.ts';
 import type { Anchors } from '../anchors.ts';
 import type { Disturbance } from '../relevant-faults.ts';

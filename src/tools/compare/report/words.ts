@@ -4,7 +4,7 @@ import { changeSize, distinctFigures, figure, share } from '../../../core/base/t
 import { LOST_WRITES } from '../../../core/metrics/availability/lost-writes.ts';
 import { rankingOf } from '../../../core/metrics/metric.ts';
 import { metricsOf } from '../../../core/metrics/registry.ts';
-import { seedsInWords } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import { seedsInWords } from '../../../operations/jobs/seeds/seeds.ts';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.ts';
 import { plural, printable } from '../../../report/terminal/text.ts';
 import { TOLERANCE_MARGIN } from '../tolerance.ts';

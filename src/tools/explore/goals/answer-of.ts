@@ -1,6 +1,6 @@
 import { plural } from '../../../core/base/text/quantities.ts';
 import type { Ruling } from '../../../core/protocol/examples.ts';
-import type { TraceRow } from '../../../core/runner/result.ts';
+import type { TraceRow } from '../../../core/runner/scenario-result.ts';
 import { commandOf } from '../../../core/runner/steps/interpreter.ts';
 import type { ScheduledStep } from '../../../core/runner/steps/scheduled-step.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../core/runner/result.ts';
+import type { Verdict } from '../../../core/runner/scenario-result.ts';
 import { explorationVerdict } from '../../../core/verdicts/exploration.ts';
 import { verdictOfFact } from '../../../core/verdicts/verdicts.ts';
 import type { ExplorationResult } from '../result.ts';

@@ -1,7 +1,7 @@
 import { link } from '../../../core/faults/verbs/link.ts';
 import { checkedProperties } from '../../../core/runner/checks/observers.ts';
 import { NodeNames } from '../../../core/runner/recording/node-names.ts';
-import type { RunResult, TraceRow } from '../../../core/runner/result.ts';
+import type { RunResult, TraceRow } from '../../../core/runner/scenario-result.ts';
 import { SteppedRun } from '../../../core/runner/stepped-run.ts';
 import { commandOf, type Delivery, Interpreter } from '../../../core/runner/steps/interpreter.ts';
 import { PLAY_SLICE_MS } from '../../../core/runner/steps/play-command.ts';

@@ -1,5 +1,5 @@
 import { asMilliseconds } from '../../../core/base/text/written-durations.ts';
-import type { TraceRow } from '../../../core/runner/result.ts';
+import type { TraceRow } from '../../../core/runner/scenario-result.ts';
 import { commandOf, Interpreter } from '../../../core/runner/steps/interpreter.ts';
 import { LONGEST_PLAY_MS, withCommand } from '../../../core/runner/steps/play-command.ts';
 import type { Takeover } from '../../../core/runner/steps/schedule.ts';

@@ -6,6 +6,8 @@ import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
 import type { Answer } from '../../../core/scenario/sections/examples/answer.ts';
 import { verdictOfFact } from '../../../core/verdicts/verdicts.ts';
 import { OutputError } from '../../../io/write-all.ts';
+import { parseInteger } from '../../../operations/jobs/seeds/seeds.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { parseChanges } from '../../../operations/load/changes.ts';
 import { onlySubject, type ScenarioInput, selectScenarios } from '../../../operations/load/select.ts';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.ts';
@@ -17,10 +19,8 @@ import {
   outputDirOf,
   writeArtifact,
 } from '../../../operations/store/formats/artifact.ts';
-import { parseInteger } from '../../../operations/workers/jobs/seeds/seeds.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
-import { type WorkerPool, withPool } from '../../../operations/workers/pool/pool.ts';
-import { Stop, type StopReason } from '../../../operations/workers/pool/stop.ts';
+import { type WorkerPool, withPool } from '../../../operations/workers/pool.ts';
+import { Stop, type StopReason } from '../../../operations/workers/stop.ts';
 import { labelOf } from '../../../report/label.ts';
 import { plainPainter } from '../../../report/painter.ts';
 import { goalOf } from '../answer-question.ts';

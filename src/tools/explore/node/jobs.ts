@@ -1,4 +1,4 @@
-import { nameJobs } from '../../../operations/workers/pool/named-job.ts';
+import { nameJobs } from '../../../operations/workers/named-job.ts';
 
 export const exploreJobs = nameJobs({
   explore: async () => {

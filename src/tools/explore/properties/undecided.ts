@@ -1,5 +1,5 @@
 import type { CheckLog } from '../../../core/runner/checks/check-log.ts';
-import { isUndecided } from '../../../core/runner/verdict/seed-facts.ts';
+import { isUndecided } from '../../../core/runner/facts/seed-facts.ts';
 
 export interface Undecided {
   readonly property: string;

@@ -4,7 +4,7 @@ import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
 import { isRead } from '../../../core/workloads/workload.ts';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import { storageOf } from '../../../operations/jobs/programs/windows.ts';
 import type { ByteRange, RegularFile, Storage, Sync } from '../../../programs/index.ts';
 import { READY } from '../../../programs/index.ts';
 

@@ -1,8 +1,8 @@
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';
 import { RESTART_DELAY_US } from '../../../core/sim/process/service-manager.ts';
-import type { Job } from '../../../operations/workers/jobs/job.ts';
+import type { Job } from '../../../operations/jobs/job.ts';
 import { ExitWatch } from './exit-watch.ts';
 import { FileNames } from './file-names.ts';
 import { isDecided, observedRun, type PointRun, playedRun } from './observed-run.ts';

@@ -1,6 +1,6 @@
 import { crash } from '../../../core/faults/verbs/crash.ts';
 import { disk } from '../../../core/faults/verbs/disk.ts';
-import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Fact } from '../../../core/runner/facts/facts.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { plural } from '../../../report/terminal/text.ts';
 import type { HuntResult } from '../generate/result.ts';

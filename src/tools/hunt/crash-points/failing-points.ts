@@ -1,5 +1,5 @@
-import type { RunResult } from '../../../core/runner/result.ts';
-import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Fact } from '../../../core/runner/facts/facts.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import { findingName } from '../../../core/verdicts/verdicts.ts';
 import type { Attempt } from './plan.ts';
 

@@ -3,7 +3,7 @@ import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { NodeId } from '../../../core/sim/message.ts';
 import type { Wait } from '../../../core/sim/process/programs.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
-import { callOn, storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import { callOn, storageOf } from '../../../operations/jobs/programs/windows.ts';
 import { pathInWords, UNDONE } from '../../../report/processes/file-records.ts';
 import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.ts';
 import { partOf } from '../../../report/processes/find-windows.ts';

@@ -1,7 +1,7 @@
 import { NOT_SIMULATED } from '../../../core/plugin/check-names.ts';
 import { endsAtKnownFinding } from '../../../core/runner/checks/findings.ts';
-import type { RunResult, TraceRow } from '../../../core/runner/result.ts';
 import { runSeedInterruptibly } from '../../../core/runner/run.ts';
+import type { RunResult, TraceRow } from '../../../core/runner/scenario-result.ts';
 import type { Interruptible } from '../../../core/runner/turns.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';

@@ -8,7 +8,7 @@ import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { PointScenarios } from './scenarios.ts';
 import { MOST_TAPE_BYTES, RunTapes } from './tapes.ts';
 

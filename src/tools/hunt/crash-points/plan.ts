@@ -1,5 +1,5 @@
 import type { Document } from '../../../core/scenario/index.ts';
-import type { Shard } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import type { Shard } from '../../../operations/jobs/seeds/seeds.ts';
 import type { CrashPointKind } from '../generate/result.ts';
 import { FileNames } from './file-names.ts';
 import type { Origin } from './origins.ts';

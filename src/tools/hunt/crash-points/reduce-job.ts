@@ -1,9 +1,9 @@
 import { isKnown, isSameFinding } from '../../../core/runner/checks/findings.ts';
-import type { RunResult, RunViolation } from '../../../core/runner/result.ts';
+import type { RunResult, RunViolation } from '../../../core/runner/scenario-result.ts';
 import type { Interruptible } from '../../../core/runner/turns.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import { findingName } from '../../../core/verdicts/verdicts.ts';
-import type { Job } from '../../../operations/workers/jobs/job.ts';
+import type { Job } from '../../../operations/jobs/job.ts';
 import { FileNames, type RandomName } from './file-names.ts';
 import { FileTrial } from './file-trial.ts';
 import { observedRun, type PointRun } from './observed-run.ts';

@@ -9,7 +9,7 @@ import { survives } from '../../../core/scenario/model-boundary.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { BaseScenario } from '../generate/base-scenario.ts';
 import { withFinalReads } from '../generate/final-reads.ts';
 import { DOWNTIME_US } from './point-faults.ts';

@@ -2,7 +2,7 @@ import type { CrashState } from '../../../core/sim/disk/disk-health.ts';
 import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { NodeId } from '../../../core/sim/message.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import { storageOf } from '../../../operations/jobs/programs/windows.ts';
 import { Fingerprints, type ScratchFiles } from '../../../programs/index.ts';
 import type { Origin } from './origins.ts';
 

@@ -3,8 +3,8 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
-import type { Job } from '../../../operations/workers/jobs/job.ts';
-import { storageOf } from '../../../operations/workers/jobs/programs/windows.ts';
+import type { Job } from '../../../operations/jobs/job.ts';
+import { storageOf } from '../../../operations/jobs/programs/windows.ts';
 import type { ScratchFiles } from '../../../programs/index.ts';
 import { Activity } from './activity.ts';
 import { type Origin, recordOrigin } from './origins.ts';

@@ -3,12 +3,12 @@
 import { placeOf } from '../../../core/base/text/causes.ts';
 import { crash } from '../../../core/faults/verbs/crash.ts';
 import { disk } from '../../../core/faults/verbs/disk.ts';
-import type { FaultEpisode, TraceRow } from '../../../core/runner/result.ts';
+import type { FaultEpisode, TraceRow } from '../../../core/runner/scenario-result.ts';
 import type { Interruptible } from '../../../core/runner/turns.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { Wait } from '../../../core/sim/process/programs.ts';
-import { neededToPass } from '../../../operations/workers/jobs/programs/windows.ts';
-import { faultsOf } from '../../../operations/workers/jobs/shrink/passes.ts';
+import { neededToPass } from '../../../operations/jobs/programs/windows.ts';
+import { faultsOf } from '../../../operations/jobs/shrink/passes.ts';
 import { type FileOperation, fileOperationIn } from '../../../report/processes/file-windows.ts';
 import { suspectsIn } from '../../../report/processes/find-windows.ts';
 import type { FileNames } from './file-names.ts';

@@ -13,8 +13,8 @@ import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
 import { drawnFrom } from '../../../core/scenario/sections/topology.ts';
 import { withScaledDefaults } from '../../../core/scenario/time-scale.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
-import { GENERATED } from '../../../operations/workers/jobs/subject.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
+import { GENERATED } from '../../../operations/jobs/subject.ts';
 import { countWastedFaults } from './wasted-faults.ts';
 import { type WrittenLimits, writtenLimitsOf } from './written-faults.ts';
 

@@ -1,9 +1,9 @@
 import type { Interruptible } from '../../../core/runner/turns.ts';
-import type { Job } from '../../../operations/workers/jobs/job.ts';
-import { withReruns } from '../../../operations/workers/jobs/seeds/reruns.ts';
-import { runOne, type SeedOptions, type SeedOutcome } from '../../../operations/workers/jobs/seeds/run-one.ts';
-import type { SeedsInput } from '../../../operations/workers/jobs/seeds/seeds-job.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { Job } from '../../../operations/jobs/job.ts';
+import { withReruns } from '../../../operations/jobs/seeds/reruns.ts';
+import { runOne, type SeedOptions, type SeedOutcome } from '../../../operations/jobs/seeds/run-one.ts';
+import type { SeedsInput } from '../../../operations/jobs/seeds/seeds-job.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { BaseScenario } from './base-scenario.ts';
 import { withExercisedChecks } from './checks/exercised.ts';
 import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.ts';

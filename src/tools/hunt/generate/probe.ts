@@ -12,7 +12,7 @@ import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { Microseconds, NodeId } from '../../../core/sim/message.ts';
 import type { Simulation } from '../../../core/sim/simulation.ts';
 import type { ClientOperation } from '../../../core/workloads/history-recorder.ts';
-import type { Job } from '../../../operations/workers/jobs/job.ts';
+import type { Job } from '../../../operations/jobs/job.ts';
 import { isReported } from '../../../programs/index.ts';
 import { BaseScenario } from './base-scenario.ts';
 import { OpenOperations } from './checks/open-operations.ts';

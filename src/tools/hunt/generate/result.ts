@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../../core/protocol/definition.ts';
-import type { Diagnostic, Verdict } from '../../../core/runner/result.ts';
+import type { Diagnostic, Verdict } from '../../../core/runner/scenario-result.ts';
 import type { Profile } from './profile.ts';
 import { hasCostlySeeds } from './programs/cost.ts';
 

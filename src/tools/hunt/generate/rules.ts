@@ -7,8 +7,8 @@ import { unfinishedTests } from '../../../core/runner/diagnostics/checks/unfinis
 import { evidenceRules } from '../../../core/runner/diagnostics/registry.ts';
 import type { AnyRule, Finding, Rule } from '../../../core/runner/diagnostics/rule.ts';
 import { mayStopLines } from '../../../core/runner/diagnostics/setup/may-stop-lines.ts';
+import { isStop } from '../../../core/runner/facts/seed-facts.ts';
 import type { FactTally } from '../../../core/runner/sweep/fact-totals.ts';
-import { isStop } from '../../../core/runner/verdict/seed-facts.ts';
 import type { Document } from '../../../core/scenario/text/document.ts';
 import { type FactKind, severityOf, WAIVERS } from '../../../core/verdicts/table.ts';
 import { unservedClients } from './unserved-clients.ts';

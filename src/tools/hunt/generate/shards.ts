@@ -1,5 +1,5 @@
 import { UsageError } from '../../../core/options/usage-error.ts';
-import { partOf, type Shard } from '../../../operations/workers/jobs/seeds/seeds.ts';
+import { partOf, type Shard } from '../../../operations/jobs/seeds/seeds.ts';
 import { SEEDS_PER_SCENARIO } from './result.ts';
 
 /** A seed count larger than any hunt will reach. */

@@ -3,7 +3,7 @@ import type { Model } from '../../../core/models/model.ts';
 import { needsHistory } from '../../../core/runner/checks/check-traits.ts';
 import { type Checked, haveAllPassed } from '../../../core/runner/diagnostics/checks/checked.ts';
 import type { Finding, Rule, Tally } from '../../../core/runner/diagnostics/rule.ts';
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 
 /** A seed hardly serves its clients if a smaller fraction of its operations gets a response. */
 const HARDLY = 0.2;

@@ -2,8 +2,8 @@
 
 import { duration } from '../../../core/base/text/quantities.ts';
 import { crash } from '../../../core/faults/verbs/crash.ts';
-import type { Fact } from '../../../core/runner/verdict/facts.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { Fact } from '../../../core/runner/facts/facts.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { BaseScenario } from '../generate/base-scenario.ts';
 import { type Profile, probedNodes } from '../generate/profile.ts';
 import type { HuntEvidence } from '../generate/result.ts';

@@ -1,4 +1,4 @@
-import { deniedWarnings } from '../../../core/runner/verdict/facts.ts';
+import { deniedWarnings } from '../../../core/runner/facts/facts.ts';
 import type { HuntResult } from '../generate/result.ts';
 
 /** Turns every warning of a hunt into a failure, as `--deny-warnings` asks. */

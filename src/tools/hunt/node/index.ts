@@ -11,8 +11,8 @@ import { forSweep, pathOrSource, type ScenarioInput, selectScenarios } from '../
 import { jobsOf } from '../../../operations/options.ts';
 import { type Identity, identityOf, identityOfAll } from '../../../operations/store/formats/identity.ts';
 import { shardOf } from '../../../operations/sweeps/shard.ts';
-import { withPool } from '../../../operations/workers/pool/pool.ts';
-import type { StopReason } from '../../../operations/workers/pool/stop.ts';
+import { withPool } from '../../../operations/workers/pool.ts';
+import type { StopReason } from '../../../operations/workers/stop.ts';
 import { plainPainter } from '../../../report/painter.ts';
 import { quoted } from '../../../report/reproduce.ts';
 import type { HuntResult } from '../generate/result.ts';

@@ -1,5 +1,5 @@
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
-import { nameJobs } from '../../../operations/workers/pool/named-job.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
+import { nameJobs } from '../../../operations/workers/named-job.ts';
 
 export const huntJobs = nameJobs({
   hunt: async () => (await import('../generate/hunt-job.ts')).huntJob,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { Diagnostic } from '../../../core/runner/result.ts';
-import { diagnosticOf } from '../../../core/runner/verdict/facts.ts';
+import { diagnosticOf } from '../../../core/runner/facts/facts.ts';
+import type { Diagnostic } from '../../../core/runner/scenario-result.ts';
 import { worstVerdict } from '../../../core/verdicts/verdicts.ts';
 import { findReports } from '../../../io/files.ts';
 import type { MergeOptions } from '../../../operations/merge.ts';

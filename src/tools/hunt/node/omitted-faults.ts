@@ -1,4 +1,4 @@
-import type { Fact } from '../../../core/runner/verdict/facts.ts';
+import type { Fact } from '../../../core/runner/facts/facts.ts';
 import type { BaseScenario } from '../generate/base-scenario.ts';
 
 const REMEDY = 'To search further, also hunt the scenario without its faults';

@@ -1,5 +1,7 @@
 import { quoted, variantFlag } from '../../../core/base/text/commands.ts';
 import { withoutSecrets } from '../../../core/base/text/secrets.ts';
+import { atLeastOne } from '../../../operations/jobs/seeds/seeds.ts';
+import type { Changes } from '../../../operations/jobs/subject.ts';
 import { parseChanges } from '../../../operations/load/changes.ts';
 import type { FilterOptions } from '../../../operations/load/filter.ts';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../operations/options.ts';
@@ -7,8 +9,6 @@ import type { OutputOptions } from '../../../operations/store/formats/artifact.t
 import { isCredential } from '../../../operations/store/secrets/kinds.ts';
 import { checksumOf } from '../../../operations/store/secrets/placeholders.ts';
 import { shardOf } from '../../../operations/sweeps/shard.ts';
-import { atLeastOne } from '../../../operations/workers/jobs/seeds/seeds.ts';
-import type { Changes } from '../../../operations/workers/jobs/subject.ts';
 import { huntSeeds } from '../generate/shards.ts';
 import type { HuntKey } from './hunt-state.ts';
 

@@ -8,7 +8,7 @@ import { movedTo } from '../../../operations/shrink.ts';
 import { describeRerun } from '../../../operations/store/corpus/rerun.ts';
 import { signatureOf } from '../../../operations/store/corpus/signature.ts';
 import { writeRegression } from '../../../operations/store/formats/regression-file.ts';
-import { Stop } from '../../../operations/workers/pool/stop.ts';
+import { Stop } from '../../../operations/workers/stop.ts';
 import type { PointRun } from '../crash-points/observed-run.ts';
 import type { ReducedRun } from '../crash-points/reduce-job.ts';
 import { PointScenarios } from '../crash-points/scenarios.ts';

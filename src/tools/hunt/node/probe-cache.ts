@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { customProtocolPath } from '../../../core/scenario/load.ts';
 import { cachedProbe } from '../../../io/probe-results.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { identityOf } from '../../../operations/store/formats/identity.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
 import { probeInputsOf } from '../../../programs/node.ts';
 import type { ProbeCache } from '../generate/probe.ts';
 import { hasCostlySeeds } from '../generate/programs/cost.ts';

@@ -1,4 +1,4 @@
-import type { RunResult } from '../../../core/runner/result.ts';
+import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import { workOf } from '../../../core/runner/work.ts';
 import { SEEDS_PER_SCENARIO } from '../generate/result.ts';
 

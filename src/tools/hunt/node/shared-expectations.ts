@@ -1,11 +1,11 @@
 // Decides what the hunt of a configuration takes from the expectations of the scenarios that share it.
 import { findLiveness } from '../../../core/checkers/liveness/registry.ts';
+import type { Fact } from '../../../core/runner/facts/facts.ts';
 import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.ts';
-import type { Fact } from '../../../core/runner/verdict/facts.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.ts';
 import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { labelOf } from '../../../report/label.ts';
 import { inUs } from '../generate/random-options.ts';
 

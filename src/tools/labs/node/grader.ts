@@ -4,7 +4,7 @@
  */
 
 import { UsageError } from '../../../core/options/usage-error.ts';
-import { allowEngineFlags } from '../../../io/engine.ts';
+import { allowEngineFlags } from '../../../io/v8.ts';
 import { InvalidScenarioError } from '../../../operations/load/select.ts';
 import { resetResponseTimeout } from '../../../programs/node.ts';
 import { startCpuMeter } from './cpu-meter.ts';

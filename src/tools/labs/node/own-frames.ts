@@ -1,6 +1,6 @@
 import { sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { RunViolation } from '../../../core/runner/result.ts';
+import type { RunViolation } from '../../../core/runner/scenario-result.ts';
 
 const FRAME = /^\s+at /;
 

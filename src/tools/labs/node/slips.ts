@@ -1,7 +1,7 @@
 /** Detects two common slips with timers: real ones, and simulated ones whose delays are given in milliseconds. */
 
 import type { Host } from '../../../core/sim/node.ts';
-import { StrayWork } from '../../../operations/workers/pool/user-code-guard.ts';
+import { StrayWork } from '../../../operations/workers/user-code-guard.ts';
 
 /** No message in a lab is faster than this. */
 const SHORT_US = 1000;

@@ -3,12 +3,12 @@ import { UsageError } from '../../../core/options/usage-error.ts';
 import { customProtocolPath } from '../../../core/scenario/load.ts';
 import type { Host } from '../../../core/sim/node.ts';
 import { entryModule } from '../../../io/package-root.ts';
+import type { Subject } from '../../../operations/jobs/subject.ts';
 import { parseChanges } from '../../../operations/load/changes.ts';
 import { type CompiledSubmission, compileSubmission, isolated } from '../../../operations/load/isolation/isolation.ts';
 import { watchModuleState } from '../../../operations/load/isolation/module-state.ts';
 import { readSources } from '../../../operations/load/load.ts';
 import { selectScenarios } from '../../../operations/load/select.ts';
-import type { Subject } from '../../../operations/workers/jobs/subject.ts';
 import { SharedObjects, SubmissionGlobals } from './shared-objects.ts';
 
 /** One variant of a lab's scenario, loaded with a submission. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../../../src/core/checkers/property.ts';
 import { withPlugin } from '../../../../src/core/plugin/capabilities-of.ts';
 import { runShifted, shiftedMetrics } from '../../../../src/core/runner/reruns/shift.ts';
-import type { RunResult } from '../../../../src/core/runner/result.ts';
+import type { RunResult } from '../../../../src/core/runner/scenario-result.ts';
 import { withoutPause } from '../../../../src/core/runner/turns.ts';
 import type { Scenario } from '../../../../src/core/scenario/scenario.ts';
 import { EXTERNAL_PROGRAMS } from '../../../../src/programs/shared/capabilities.ts';

@@ -1,7 +1,7 @@
 // The rules of docs/reference/liveness.md for permanent faults, in the five main protocols.
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { ScenarioResult } from '../../../../src/core/runner/result.ts';
+import type { ScenarioResult } from '../../../../src/core/runner/scenario-result.ts';
 import { swept } from '../../../relations/systems.ts';
 
 const clients = { count: 2, rate: '5/s' };

@@ -3,10 +3,10 @@ import { defineProtocol } from '../../../../src/core/protocol/define.ts';
 import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
 import { withoutPause } from '../../../../src/core/runner/turns.ts';
 import { Node } from '../../../../src/core/sim/node.ts';
-import { planReruns } from '../../../../src/operations/workers/jobs/seeds/rerun-plan.ts';
-import { withReruns } from '../../../../src/operations/workers/jobs/seeds/reruns.ts';
-import { runOne } from '../../../../src/operations/workers/jobs/seeds/run-one.ts';
-import { eachSeed, type Shard, selectSeeds } from '../../../../src/operations/workers/jobs/seeds/seeds.ts';
+import { planReruns } from '../../../../src/operations/jobs/seeds/rerun-plan.ts';
+import { withReruns } from '../../../../src/operations/jobs/seeds/reruns.ts';
+import { runOne } from '../../../../src/operations/jobs/seeds/run-one.ts';
+import { eachSeed, type Shard, selectSeeds } from '../../../../src/operations/jobs/seeds/seeds.ts';
 import { scenarioOf } from '../scenario-of.ts';
 
 let starts = 0;

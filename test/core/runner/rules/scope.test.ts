@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scopeOf } from '../../../../src/core/runner/verdict/scope.ts';
+import { scopeOf } from '../../../../src/core/runner/facts/scope.ts';
 import { scenariosOf } from '../scenario-of.ts';
 
 it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../../src/core/runner/scenario-result.ts';
 import { recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 
 /** Runs the correct protocol and asserts that no property is violated. */

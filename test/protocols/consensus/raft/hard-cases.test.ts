@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.ts';
+import type { TraceRow } from '../../../../src/core/runner/scenario-result.ts';
 import { withinBounds } from '../../../../src/core/sim/random/distributions.ts';
 import { hardCase, scenariosOf } from '../../../core/runner/scenario-of.ts';
 

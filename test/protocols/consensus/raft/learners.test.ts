@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceRow } from '../../../../src/core/runner/result.ts';
 import { runSeed } from '../../../../src/core/runner/run.ts';
+import type { TraceRow } from '../../../../src/core/runner/scenario-result.ts';
 import { Sweep } from '../../../../src/core/runner/sweep/sweep.ts';
 import { hardCase, type Recorded, scenariosOf } from '../../../core/runner/scenario-of.ts';
 

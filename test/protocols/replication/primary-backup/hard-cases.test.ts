@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunResult, TraceRow } from '../../../../src/core/runner/result.ts';
+import type { RunResult, TraceRow } from '../../../../src/core/runner/scenario-result.ts';
 import type { Transfer } from '../../../../src/protocols/replication/primary-backup/messages.ts';
 import { hardCase } from '../../../core/runner/scenario-of.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { matchesPath } from '../../../../src/core/sim/disk/path-pattern.ts';
-import type { Shard } from '../../../../src/operations/workers/jobs/seeds/seeds.ts';
+import type { Shard } from '../../../../src/operations/jobs/seeds/seeds.ts';
 import { textOf } from '../../../../src/programs/os/data.ts';
 import { FileNames, randomNamesIn } from '../../../../src/tools/hunt/crash-points/file-names.ts';
 import { CrashPlan } from '../../../../src/tools/hunt/crash-points/plan.ts';

@@ -1,6 +1,6 @@
+import { IN_REASON } from '../../facts/facts.ts';
+import { isStop } from '../../facts/seed-facts.ts';
 import type { FactTally } from '../../sweep/fact-totals.ts';
-import { IN_REASON } from '../../verdict/facts.ts';
-import { isStop } from '../../verdict/seed-facts.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 export interface FactOfSeeds extends Finding {

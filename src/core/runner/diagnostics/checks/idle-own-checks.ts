@@ -1,5 +1,5 @@
 import { isWrittenByUser } from '../../checks/check-traits.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { type Checked, haveAllPassed } from './checked.ts';
 

@@ -1,6 +1,6 @@
+import { NO_REMEDY } from '../../facts/facts.ts';
 import type { CheckTotals } from '../../sweep/check-totals.ts';
 import type { SeedTally } from '../../sweep/seed-tally.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Input extends Pick<Totals, 'scenario' | 'scope'> {

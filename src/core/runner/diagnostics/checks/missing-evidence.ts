@@ -2,8 +2,8 @@ import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { needsHistory } from '../../checks/check-traits.ts';
 import { isOptional, operationsOf, reportingRoles, total } from '../../checks/examined.ts';
+import { IN_REASON, NO_REMEDY } from '../../facts/facts.ts';
 import type { ProgramEnd } from '../../run-result.ts';
-import { IN_REASON, NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule, Wording, WordingContext } from '../rule.ts';
 import { type Checked, haveAllPassed } from './checked.ts';
 

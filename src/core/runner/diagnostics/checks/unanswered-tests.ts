@@ -1,4 +1,4 @@
-import { IN_REASON } from '../../verdict/facts.ts';
+import { IN_REASON } from '../../facts/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { type Checked, haveAllPassed } from './checked.ts';
 

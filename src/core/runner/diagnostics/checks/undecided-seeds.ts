@@ -1,7 +1,7 @@
+import { IN_REASON } from '../../facts/facts.ts';
+import { isUndecided } from '../../facts/seed-facts.ts';
 import type { FactTally } from '../../sweep/fact-totals.ts';
 import { whichSeeds } from '../../sweep/wording.ts';
-import { IN_REASON } from '../../verdict/facts.ts';
-import { isUndecided } from '../../verdict/seed-facts.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding {

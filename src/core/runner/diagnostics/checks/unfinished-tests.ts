@@ -1,8 +1,8 @@
 import { whyUnfinished } from '../../checks/unfinished-test.ts';
+import { IN_REASON } from '../../facts/facts.ts';
 import type { CheckTotals } from '../../sweep/check-totals.ts';
 import type { UnfinishedSeeds } from '../../sweep/test-totals.ts';
 import { whichSeeds } from '../../sweep/wording.ts';
-import { IN_REASON } from '../../verdict/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'test-unfinished'> {

@@ -2,10 +2,10 @@ import type { FaultEntry } from '../../../faults/fault.ts';
 import { stopsNodes } from '../../../faults/traits.ts';
 import { pause } from '../../../faults/verbs/pause.ts';
 import { DECISION_TIME } from '../../../metrics/protocol/ballots.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import { isControl } from '../../sweep/control-variants.ts';
 import { firedInVain } from '../../sweep/fired.ts';
 import { entryInWords } from '../../sweep/wording.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { type Firings, startedAfterDecision } from './firings.ts';
 

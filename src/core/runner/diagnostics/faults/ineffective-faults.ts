@@ -1,10 +1,10 @@
 import { expectedEffects } from '../../../faults/effects.ts';
 import type { FaultEntry } from '../../../faults/fault.ts';
 import { deploy } from '../../../faults/verbs/deploy.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import { isControl } from '../../sweep/control-variants.ts';
 import { firedInVain } from '../../sweep/fired.ts';
 import { entryInWords } from '../../sweep/wording.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { anySeed, type Firings, MOVE_OR_REMOVE, startedAfterDecision } from './firings.ts';
 

@@ -1,7 +1,7 @@
 import { stopsNodes } from '../../../faults/traits.ts';
 import { capabilitiesOf } from '../../../plugin/capabilities-of.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 import type { Firings } from './firings.ts';
 import {

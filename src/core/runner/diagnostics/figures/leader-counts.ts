@@ -1,5 +1,5 @@
 import { plural } from '../../../base/text/quantities.ts';
-import { isPart } from '../../verdict/scope.ts';
+import { isPart } from '../../facts/scope.ts';
 import type { Finding, Rule } from '../rule.ts';
 
 interface Found extends Finding<'leader-counts'> {

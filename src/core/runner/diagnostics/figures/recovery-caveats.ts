@@ -16,8 +16,8 @@ import type { Caveat, CaveatKind } from '../../../metrics/caveats/caveat.ts';
 import { SampleCounts } from '../../../metrics/statistics/sample-counts.ts';
 import type { MetricExpectation } from '../../../scenario/scenario.ts';
 import { faultsDuring } from '../../active-faults.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import type { RunResult } from '../../run-result.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule, Totals, Wording } from '../rule.ts';
 import { boundsBrokenBy, metBounds } from './bounds.ts';
 

@@ -3,8 +3,8 @@ import { metricNamed } from '../../../metrics/metric.ts';
 import type { Unit } from '../../../metrics/statistics/statistics.ts';
 import type { MetricExpectation } from '../../../scenario/scenario.ts';
 import type { PercentileInterval } from '../../expectation-result.ts';
+import { isPart } from '../../facts/scope.ts';
 import { howToDecide, possibleValues, tooFewSeeds } from '../../sweep/uncertainty.ts';
-import { isPart } from '../../verdict/scope.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface UncertainBound {

@@ -1,7 +1,7 @@
 import type { Problem } from '../../../scenario/text/problem.ts';
 import { zeroField } from '../../../scenario/warnings/faults.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import { isControl } from '../../sweep/control-variants.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 type Kind = 'ignored-setting' | 'scenario-note' | 'probable-mistake' | 'control-fault' | 'empty-fault';

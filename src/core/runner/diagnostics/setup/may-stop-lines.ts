@@ -1,9 +1,9 @@
 import { progress } from '../../../checkers/liveness/progress.ts';
 import type { MayStop, Scenario } from '../../../scenario/scenario.ts';
+import { isStop } from '../../facts/seed-facts.ts';
 import { declaredNames, lineFor, unionOf } from '../../liveness/waivers.ts';
 import type { RunResult } from '../../run-result.ts';
 import type { CheckTotals } from '../../sweep/check-totals.ts';
-import { isStop } from '../../verdict/seed-facts.ts';
 import type { Finding, Rule, Tally } from '../rule.ts';
 
 interface Input {

@@ -1,6 +1,6 @@
 import { withCommas } from '../../../base/text/quantities.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import { seedCount } from '../../sweep/wording.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
 import type { Finding, Rule, Totals } from '../rule.ts';
 
 interface Found extends Finding<'budget-spent' | 'seeds-not-run'> {

@@ -2,7 +2,7 @@ import { caveatsOf, type PresetCaveat, presetCaveatInWords } from '../../../prot
 import type { Preset } from '../../../protocol/presets/preset.ts';
 import { presetUsageOf } from '../../../scenario/preset-usage.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { NO_REMEDY } from '../../verdict/facts.ts';
+import { NO_REMEDY } from '../../facts/facts.ts';
 import type { Finding, Rule } from '../rule.ts';
 
 interface Input {

@@ -1,6 +1,6 @@
 import type { Microseconds } from '../../../sim/message.ts';
 import type { ClientOperation } from '../../../workloads/history-recorder.ts';
-import type { SeedFact } from '../../verdict/seed-facts.ts';
+import type { SeedFact } from '../../facts/seed-facts.ts';
 import type { ExtraTime } from '../extra-time.ts';
 import { hasLaterUpdates, OF_FINAL_READS } from '../goals/final-reads.ts';
 import { isSuccess, type OperationGroup } from './groups.ts';

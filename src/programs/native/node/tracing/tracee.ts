@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { userCode } from '../../../../io/load-settings.ts';
+import { userCode } from '../../../../io/process-state.ts';
 import { LimitExceeded } from '../../../os/errno.ts';
 import * as C from '../../abi/constants.ts';
 import { SharedRanges } from '../../files/shared-ranges.ts';

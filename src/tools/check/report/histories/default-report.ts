@@ -2,7 +2,7 @@ import { shortenedApart } from '../../../../core/base/text/shorten.ts';
 import type { ConditionVerdict } from '../../../../core/checkers/check-history.ts';
 import type { LinearizabilityViolation, Witness } from '../../../../core/checkers/linearizability/index.ts';
 import { valueText } from '../../../../core/models/exact-json.ts';
-import type { Verdict } from '../../../../core/runner/result.ts';
+import type { Verdict } from '../../../../core/runner/scenario-result.ts';
 import { historyVerdict } from '../../../../core/verdicts/verdicts.ts';
 import type { Painter } from '../../../../report/painter.ts';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../../../report/terminal/text.ts';

@@ -1,5 +1,5 @@
 import type { Anomaly, ExplainedTransaction, Level } from '../../../../core/checkers/transactions/index.ts';
-import type { Verdict } from '../../../../core/runner/result.ts';
+import type { Verdict } from '../../../../core/runner/scenario-result.ts';
 import type { Painter } from '../../../../report/painter.ts';
 import {
   flow,

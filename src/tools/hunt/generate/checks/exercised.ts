@@ -1,11 +1,11 @@
 // Counts the seeds of a hunt in which each check had something to examine.
 import { progress } from '../../../../core/checkers/liveness/progress.ts';
 import { isOptional, total } from '../../../../core/runner/checks/examined.ts';
-import type { RunResult } from '../../../../core/runner/result.ts';
-import type { Fact } from '../../../../core/runner/verdict/facts.ts';
+import type { Fact } from '../../../../core/runner/facts/facts.ts';
+import type { RunResult } from '../../../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
 import { allLiveness } from '../../../../core/scenario/sections/eventually.ts';
-import type { SeedOutcome } from '../../../../operations/workers/jobs/seeds/run-one.ts';
+import type { SeedOutcome } from '../../../../operations/jobs/seeds/run-one.ts';
 
 /** Names the checks in the result, because only the worker knows the generated scenario. */
 export function withExercisedChecks(outcome: SeedOutcome, { expect }: Scenario): SeedOutcome {

@@ -1,6 +1,6 @@
 // Tells the user what a hunt of programs cannot find.
 import { capabilitiesOf } from '../../../../core/plugin/capabilities-of.ts';
-import type { Fact } from '../../../../core/runner/verdict/facts.ts';
+import type { Fact } from '../../../../core/runner/facts/facts.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Profile } from '../profile.ts';
 import { survivesDiskErrors } from './storage.ts';

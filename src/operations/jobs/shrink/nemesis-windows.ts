@@ -1,0 +1,20 @@
+import { asDuration } from '../../../core/base/text/written-durations.ts';
+import type { Document } from '../../../core/scenario/index.ts';
+import { durationOf } from './times.ts';
+
+/** Narrows the `between` of each nemesis entry to an interval, and removes the entries that lie outside it. */
+export function withNemesisBetween(document: Document, fromUs: number, untilUs: number): Document {
+  const { nemesis, ...rest } = document;
+  if (!Array.isArray(nemesis)) return document;
+  const entries = nemesis.flatMap((entry) => narrowed(entry, fromUs, untilUs) ?? []);
+  return entries.length === 0 ? rest : { ...document, nemesis: entries };
+}
+
+function narrowed(entry: Document, fromUs: number, untilUs: number): Document | null {
+  const [first, last] = Array.isArray(entry.between) ? entry.between : [];
+  const [firstUs, lastUs] = [durationOf(first) ?? 0, durationOf(last) ?? untilUs];
+  if (firstUs >= fromUs && lastUs <= untilUs && firstUs <= lastUs) return entry;
+  const [startUs, endUs] = [Math.max(firstUs, fromUs), Math.min(lastUs, untilUs)];
+  if (startUs > endUs) return null;
+  return { ...entry, between: [asDuration(startUs), endUs === untilUs ? 'end' : asDuration(endUs)] };
+}
