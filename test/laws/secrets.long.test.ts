@@ -93,6 +93,12 @@ run: { for: 1s, seed: 1 }
 [It does](# "n1 second").
 `;
 
+/** Matches eight consecutive characters of any of the values. */
+function anyPieceOf(values: readonly string[]): RegExp {
+  const piecesOf = (value: string) => Array.from({ length: value.length - 7 }, (_, at) => value.slice(at, at + 8));
+  return new RegExp(values.flatMap(piecesOf).join('|'));
+}
+
 it('every command is run by the law, or cannot see a secret', () => {
   const namesIn = (command: Command): readonly string[] =>
     command.commands.flatMap((each) => [each.name(), ...namesIn(each).map((name) => `${each.name()} ${name}`)]);
@@ -200,27 +206,56 @@ run: { for: 1s, seeds: 1 }`,
     });
     const traced = ['--trace', 'out/trace.ndjson'];
     expect(run(['run', 'app.yaml', '--jobs', '1', ...traced, ...everyReporter('run')]).text).toContain('Error: failed');
-    const pieces = Object.values(secrets).flatMap((value) =>
-      Array.from({ length: value.length - 7 }, (_, at) => value.slice(at, at + 8)),
-    );
-    expect(leaks(new RegExp(pieces.join('|')))).toEqual([]);
+    expect(leaks(anyPieceOf(Object.values(secrets)))).toEqual([]);
     // The law means something only if the text was cut.
     expect(leaks(/"\$bytes":"\*{8,}"/)).not.toEqual([]);
   }, 600_000);
 
+  it('wherever the boundary of an HTTP chunk or of a write to a file cuts it', () => {
+    const secrets = {
+      API_KEY: 'Qw7Zr2Lm9Xv4Bn8Kc3Jd6Hf1',
+      API_TOKEN: '4929867153029417',
+      OF_FILE: 'Ty5Gb8Nh2Uj6Mk9Ol3Pz',
+    };
+    const { run, leaks } = projectWith({
+      'server.mjs': `import http from 'node:http';
+        http.createServer((request, response) => request.on('data', (data) => console.log(String(data))).pipe(response)).listen(3000);`,
+      'client.mjs': `import { appendFileSync } from 'node:fs';
+        import http from 'node:http';
+        const { API_KEY, API_TOKEN, OF_FILE } = process.env;
+        const halvesOf = (text) => Array.from(text, (_, cut) => [text.slice(0, cut), text.slice(cut) + ' ']);
+        for (const half of halvesOf(OF_FILE).flat()) appendFileSync('/tmp/export', half);
+        for (const [first, second] of [API_KEY, API_TOKEN].flatMap(halvesOf)) {
+          const request = http.request('http://server:3000', { method: 'POST' }, (response) => response.resume());
+          request.write(first);
+          request.end(second);
+        }
+        setTimeout(() => { throw new Error('failed'); }, 500);`,
+      'app.yaml': `scenario: app
+protocol: { main: { server: ./server.mjs, client: ./client.mjs }, env: ${JSON.stringify(secrets)} }
+run: { for: 1s, seeds: 1 }`,
+    });
+    const traced = ['--trace', 'out/trace.ndjson'];
+    expect(run(['run', 'app.yaml', '--jobs', '1', ...traced, ...everyReporter('run')]).text).toContain('Error: failed');
+    expect(leaks(anyPieceOf(Object.values(secrets)))).toEqual([]);
+    // The law means something only if the texts were cut.
+    expect(leaks(/\*\\r\\n[\da-f]+\\r\\n\*/)).not.toEqual([]);
+    expect(leaks(/"data":"\*{8,} "/)).not.toEqual([]);
+  }, 600_000);
+
   it('that is short or a number', () => {
     const { run, leaks } = projectWith({
-      'main.mjs': `const { DB_PASSWORD, API_TOKEN } = process.env;
-        console.log(DB_PASSWORD, Number(API_TOKEN));
+      'main.mjs': `const { DB_PASSWORD, API_TOKEN, DB_PW } = process.env;
+        console.log(DB_PASSWORD, Number(API_TOKEN), btoa('app:' + DB_PW));
         throw new Error('rejected ' + DB_PASSWORD + ' ' + API_TOKEN);`,
       'app.yaml': `scenario: app
-protocol: { main: ./main.mjs, env: { DB_PASSWORD: hunter2, API_TOKEN: 4929123456781234 } }
+protocol: { main: ./main.mjs, env: { DB_PASSWORD: hunter2, API_TOKEN: 4929123456781234, DB_PW: zq7x } }
 run: { for: 1s, seeds: 1 }`,
     });
     const { text } = run(['run', 'app.yaml', '--jobs', '1', ...everyReporter('run')]);
     expect(text).toContain('rejected ${DB_PASSWORD} ${API_TOKEN}');
     expect(run(['replay', 'splitbrain-failures/app-1.json']).text).toContain('matches the artifact');
-    expect(leaks(/hunter2|49291234/)).toEqual([]);
+    expect(leaks(/hunter2|49291234|OnpxN3g/)).toEqual([]);
   }, 600_000);
 
   it('of a scenario or a flag that is not valid', () => {

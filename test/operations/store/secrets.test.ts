@@ -65,7 +65,7 @@ describe('a secret', () => {
       'MEMORY=512MiB',
       'IMAGE=Node26',
     ],
-    ...['COOKIE=true', 'MODE=primary # or backup'],
+    ...['COOKIE=true', 'MODE=primary # or backup', 'TABLE_SK=created', 'GSI1_SK=status', 'NEXT_TASK=cleaning'],
   ])('is not the plain value of %s', (line) => {
     expect(isMasked(line)).toBe(false);
   });
@@ -82,7 +82,7 @@ describe('a secret', () => {
     ],
     ...['TOKEN_URL=https://login/4eC39HqLyjWDarjt', 'DB=postgres://app:pw@db/shop'],
     ...['DB_PW=tulipwood', 'DBPASS=larch', 'OTP_CODE=906142', 'DOOR_PASSCODE=771204', 'CARD_CVV=739'],
-    ...['RABBITMQ_ERLANG_COOKIE=snowdrop', 'ADMIN=Xk9#mQ2'],
+    ...['RABBITMQ_ERLANG_COOKIE=snowdrop', 'ADMIN=Xk9#mQ2', 'STRIPE_SK=butterscotch'],
   ])('is the value of %s', (line) => {
     expect(isMasked(line)).toBe(true);
   });
@@ -284,6 +284,44 @@ describe('a secret', () => {
       expect(withoutSecrets(encoded(`${user}${value}!`))).toMatch(/^Basic \w{3,6}\$\{KEY\}[\w=]{1,5}$/);
       expect(withoutSecrets(encoded(`${user}another value`))).toBe(encoded(`${user}another value`));
     }
+  });
+
+  it.each(['zq7x', 'k?>~w', 'pw4ütz'])('that is as short as %s is masked in base64 that decodes to it', (value) => {
+    addSecrets([{ name: 'PW', value }]);
+    for (const encoding of ['base64', 'base64url'] as const) {
+      const encoded = (text: string) => Buffer.from(text).toString(encoding);
+      for (const text of [value, `a:${value}`, `an:${value}`, `app:${value}`, `{"pw":"${value}"}`])
+        for (const before of ['Basic ', 'Basic%20', String.raw`\n`])
+          expect(withoutSecrets(before + encoded(text))).toMatch(/^(Basic |Basic%20|\\n)\w*\$\{PW\}[\w=]*$/);
+    }
+  });
+
+  it('that is short is not masked in base64 that has its digits by chance', () => {
+    addSecrets([{ name: 'PW', value: 'zq7x' }]);
+    const others = ['app:zq7xy', 'quizq7x!', '\0\x01\x02zq7x\x03', 'app:zq7y'].map(btoa).join(' ');
+    expect(withoutSecrets(others)).toBe(others);
+  });
+
+  it('that is short is masked in the base64 of a cause, which has no numbers', () => {
+    addSecrets([{ name: 'PW', value: 'zq7x' }]);
+    expect(withoutSecrets(causeOfException(`denied Basic ${btoa('app:zq7x')}`))).toBe('denied Basic ${PW}');
+  });
+
+  it('that chunks split is masked, whereas their sizes and other data remain', () => {
+    addSecrets([{ name: 'CARD', value: '4929867153' }]);
+    const chunked = (...chunks: string[]) =>
+      chunks.map((data) => `\r\n${data.length.toString(16)}\r\n${data}`).join('');
+    const shown = ($bytes: string) => {
+      const [row] = withoutSplitSecrets([
+        { timeUs: 0, node: 'n1', kind: 'send', message: { $seq: 1, data: { $bytes } } },
+      ]);
+      return Object(row!.message).data.$bytes;
+    };
+    // The first piece looks like a size, and the stream ends within the last chunk.
+    expect(shown(chunked('a\r\n49', '2986', '7153 and more').slice(0, -4))).toBe(
+      chunked('a\r\n${', 'CARD', '}*** and more').slice(0, -4),
+    );
+    expect(shown(chunked('4929', '-867153', ''))).toBe(chunked('4929', '-867153', ''));
   });
 
   it('is masked if a diagram wraps it', () => {

@@ -2,7 +2,7 @@
  * A cause is one line that tells a failure apart from other failures: what ended the program, its message, and its top
  * frame. It omits whatever differs between seeds that meet the same bug.
  */
-import { withoutSecretAtEnd } from './secrets.ts';
+import { withoutSecretAtEnd, withoutShortBase64 } from './secrets.ts';
 import { withoutNumbers } from './without-numbers.ts';
 
 const MESSAGE_CHARACTERS = 160;
@@ -10,7 +10,8 @@ const MESSAGE_CHARACTERS = 160;
 export const RUNTIME_FRAME = /^(panic|log\.\S+) |(^|\()node:|\((<anonymous>|native)\)$/;
 
 export function causeOf(ending: string, message: string, frame: string | undefined): string {
-  const start = withoutNumbers(message.slice(0, 4 * MESSAGE_CHARACTERS)).slice(0, MESSAGE_CHARACTERS);
+  const masked = withoutShortBase64(message.slice(0, 4 * MESSAGE_CHARACTERS));
+  const start = withoutNumbers(masked).slice(0, MESSAGE_CHARACTERS);
   const text = message.length > MESSAGE_CHARACTERS ? withoutSecretAtEnd(start) : start;
   return `${[ending, text].filter(Boolean).join(': ')}${frame === undefined ? '' : ` at ${placeOf(frame)}`}`;
 }

@@ -1,5 +1,6 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
 import { type Anchored, AnchorIndex } from './anchors.ts';
+import { FEWEST_ENCODED_BYTES, inBase64, withoutEncoded } from './base64-secrets.ts';
 import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.ts';
 import { type Key, keysIn, ShortenedKeys } from './shortened-keys.ts';
 import { ENTITY, spellingsOf } from './spellings.ts';
@@ -51,15 +52,15 @@ const ODD_BACKSLASHES_AT_END = /(?<!\\)(?:\\\\)*\\$/;
 const BEFORE_WORD = String.raw`\\[bfnrt]|\\(?:x|u00)[\da-fA-F]{2}|%[\dA-F]{2}|\[[\d;]*[mK]|(?<![\w-])-[A-Za-z]`;
 /** Beside an ellipsis, half of a short secret is masked, but no less than this. */
 const SHORTEST_HALF = 4;
-const BITS_PER_BYTE = 8;
-const BITS_PER_BASE64_DIGIT = 6;
 const OMITTED = '(omitted)';
 const ASTERISK = String('*'.charCodeAt(0));
 
-/** One way in which a secret can appear: as text, as bytes that a console has printed, or as an array of bytes in JSON. */
+/** One way in which a secret can appear: as text, as printed bytes, as an array of bytes in JSON, or as a few base64 digits. */
 interface Form extends Secret, Anchored {
-  readonly encoding: 'text' | 'printed' | 'array';
+  readonly encoding: 'text' | 'printed' | 'array' | 'base64';
   readonly isPiece: boolean;
+  /** Set for base64 digits that are too few to be distinctive. It must match what they and their neighbours decode to. */
+  readonly decoded?: RegExp;
   /** Each is compiled on first use. */
   readonly patterns: Partial<Record<TextKind, RegExp>>;
 }
@@ -85,7 +86,7 @@ const cache: { matcher: Matcher | null; hasOwnWords: boolean } = { matcher: null
 export function addSecrets(secrets: readonly Secret[]): void {
   for (const secret of secrets.flatMap(withDecoded)) {
     const forms = formsOf(secret).filter(({ value }) => value === secret.value || isDistinctive(value));
-    for (const form of forms) formsByValue.getOrInsert(form.value, form);
+    for (const form of [...forms, ...shortBase64Of(secret)]) formsByValue.getOrInsert(form.value, form);
     const keys = secret.isOwnText ? [] : keysIn(secret.value);
     for (const value of keys.flatMap((key) => [key, withoutNumbers(key)]).filter(isDistinctive))
       keysByValue.getOrInsert(value, { name: secret.name, value });
@@ -142,7 +143,7 @@ function formsOf(secret: Secret): readonly Form[] {
   const bytes = [...new TextEncoder().encode(value)];
   const printed = bytes.slice(0, MOST_PRINTED_BYTES);
   // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
-  const inTrace = bytes.map((byte) => String.fromCharCode(byte)).join('');
+  const inTrace = asBytes(value);
   const inCauses = [value, encodeURIComponent(value.replace(/\p{Surrogate}/gu, ''))].map(withoutNumbers);
   const lines = value.split(/\r?\n/);
   const onOneLine = [value, ...lines].flatMap((text) =>
@@ -161,20 +162,26 @@ function formsOf(secret: Secret): readonly Form[] {
   ];
 }
 
-/**
- * Returns the base64 digits that depend only on these bytes, as in the header `Basic …`. They differ with the length of
- * the text before the bytes. If no text follows, the last digit and the padding also depend on them.
- */
-function inBase64(bytes: string): readonly string[] {
-  const digitsOf = (length: number) => (length * BITS_PER_BYTE) / BITS_PER_BASE64_DIGIT;
-  return ['', '-', '--'].flatMap((before) => {
-    const text = before + bytes;
-    const start = Math.ceil(digitsOf(before.length));
-    const ends = [Math.floor(digitsOf(text.length)), Math.ceil(digitsOf(text.length)), undefined];
-    return ends
-      .map((end) => btoa(text).slice(start, end))
-      .flatMap((digits) => [digits, digits.replaceAll('+', '-').replaceAll('/', '_')]);
-  });
+function shortBase64Of({ name, value }: Secret): readonly Form[] {
+  const bytes = asBytes(value);
+  if (bytes.length < FEWEST_ENCODED_BYTES || bytes.length >= SHORTEST_PART) return [];
+  const decoded = new RegExp(delimited(bytes, RegExp.escape(bytes)));
+  return inBase64(bytes)
+    .filter((digits) => !isDistinctive(digits))
+    .map((digits) => ({
+      name,
+      value: digits,
+      encoding: 'base64',
+      anchor: digits,
+      decoded,
+      isPiece: false,
+      patterns: {},
+    }));
+}
+
+/** Returns a text with one character for each byte of its UTF-8. */
+function asBytes(text: string): string {
+  return Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('');
 }
 
 /** Letters and digits are the same in every spelling. */
@@ -325,17 +332,28 @@ export function withoutSecretAtEnd(text: string): string {
   );
 }
 
+/** Masks the base64 of short secrets, for a text that is about to lose its numbers and can then no longer be decoded. */
+export function withoutShortBase64(text: string): string {
+  if (formsByValue.size === 0) return text;
+  cache.matcher ??= createMatcher();
+  return cache.matcher.index
+    .foundIn(text)
+    .filter(({ encoding }) => encoding === 'base64')
+    .reduce((rest, form) => withoutForm(rest, form, 'program', (placeholder) => placeholder), text);
+}
+
 function maskingWith({ formsWith }: Matcher, show: Show): Masking {
   return { shortest: SHORTEST_PART, containing: formsWith, show: (name, found) => show(placeholderOf(name), found) };
 }
 
 function withoutForm(text: string, form: Form, place: TextKind, show: Show): string {
-  const { name, value, encoding, isPiece, patterns } = form;
+  const { name, value, encoding, isPiece, decoded, patterns } = form;
   const placeholder = placeholderOf(name);
   const shown = (found: string) => {
     const replacement = show(placeholder, found);
     return isPiece && replacement === placeholder ? placeholder + PIECE_MARK : replacement;
   };
+  if (decoded !== undefined) return withoutEncoded(text, value, decoded, shown);
   // These bytes may be an array of the document itself, which must remain an array of numbers.
   if (encoding === 'array' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
   if (encoding !== 'text') return text.replaceAll(value, shown);

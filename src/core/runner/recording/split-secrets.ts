@@ -1,5 +1,6 @@
-// TCP cuts a byte stream into segments, and may cut a secret in two. No search of one row would find it, so each stream
-// is masked as a whole. The receiver may also have logged or stored each piece, so the pieces are masked in every row.
+// TCP segments, HTTP chunks and the writes to a file each cut a byte stream, and may cut a secret in two. No search of one
+// row would find it, so each stream is masked as a whole. A program may also have logged or stored each piece, so the
+// pieces are masked in every row.
 import {
   isPartOfAddress,
   SHORTEST_PART,
@@ -7,7 +8,9 @@ import {
   withoutSecretsOfProgram,
   withoutWholeSecretsInBytes,
 } from '../../base/text/secrets.ts';
+import { FILES, type FileRecord } from '../../sim/disk/file-record.ts';
 import type { TraceRow } from '../run-result.ts';
+import { maskedAcrossChunks } from './chunk-framing.ts';
 import { withMaskedData } from './program-text.ts';
 
 /** The fields of a TCP segment that matter here. */
@@ -17,23 +20,23 @@ interface Segment {
   readonly data?: { readonly $bytes?: string } | null;
 }
 
-/** The bytes of one segment, and the rows that send, deliver, drop or repeat it. */
+/** The bytes of one segment or write, and the rows that show it, such as those that send and deliver a segment. */
 interface Part {
   readonly bytes: string;
   readonly rows: TraceRow[];
 }
 
-/** One direction of a connection, by sequence number. */
+/** One direction of a connection by sequence number, or consecutive writes to a file by offset. */
 type Stream = Map<number, Part>;
 
 /** Tells the search that a text has been cut, as a stream is if its connection or the trace ends early. */
 const CUT = '…';
 
-/** Returns the same array if no segment has a piece of a secret. */
+/** Returns the same array if no segment or write has a piece of a secret. */
 export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRow[] {
   const maskedBytes = new Map<TraceRow, string>();
   const pieces: string[] = [];
-  for (const [part, masked] of streamsIn(rows).flatMap(maskedParts)) {
+  for (const [part, masked] of [...connectionsIn(rows), ...writtenStreamsIn(rows)].flatMap(maskedParts)) {
     const alone = withoutWholeSecretsInBytes(part.bytes);
     if (masked === alone) continue;
     for (const row of part.rows) maskedBytes.set(row, masked);
@@ -46,13 +49,17 @@ export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRo
     bytes: (bytes: string) => withoutPieces(withoutSecretsInBytes(bytes)),
   };
   return rows.map((row) => {
-    const $bytes = maskedBytes.get(row);
-    const message = $bytes === undefined ? undefined : { ...(row.message as object), data: { $bytes } };
-    return withMaskedData(message === undefined ? row : { ...row, message }, mask);
+    const bytes = maskedBytes.get(row);
+    return withMaskedData(bytes === undefined ? row : withBytes(row, bytes), mask);
   });
 }
 
-function streamsIn(rows: readonly TraceRow[]): readonly Stream[] {
+function withBytes(row: TraceRow, bytes: string): TraceRow {
+  if (row.kind === 'append') return { ...row, entry: { ...(row.entry as FileRecord), data: bytes } };
+  return { ...row, message: { ...(row.message as object), data: { $bytes: bytes } } };
+}
+
+function connectionsIn(rows: readonly TraceRow[]): readonly Stream[] {
   const streams: Stream[] = [];
   const latest = new Map<string, Stream>();
   for (const row of rows) {
@@ -72,10 +79,27 @@ function streamsIn(rows: readonly TraceRow[]): readonly Stream[] {
   return streams;
 }
 
+function writtenStreamsIn(rows: readonly TraceRow[]): readonly Stream[] {
+  const streams: Stream[] = [];
+  const byEnd = new Map<string, Stream>();
+  for (const row of rows) {
+    const record = row.kind === 'append' && row.name === FILES ? (row.entry as FileRecord | null) : null;
+    if (record?.op !== 'write') continue;
+    const { inode, at, data } = record;
+    const placeOf = (offset: number) => `${row.node} ${inode} ${offset}`;
+    const stream: Stream = byEnd.get(placeOf(at)) ?? new Map();
+    if (stream.size === 0) streams.push(stream);
+    stream.set(at, { bytes: data, rows: [row] });
+    byEnd.delete(placeOf(at));
+    byEnd.set(placeOf(at + data.length), stream);
+  }
+  return streams;
+}
+
 function maskedParts(stream: Stream): readonly (readonly [Part, masked: string])[] {
   const parts = [...stream].sort(([a], [b]) => a - b).map(([, part]) => part);
   const whole = CUT + parts.map(({ bytes }) => bytes).join('') + CUT;
-  const masked = withoutSecretsInBytes(whole);
+  const masked = withoutSecretsInBytes(maskedAcrossChunks(whole, withoutSecretsInBytes));
   if (masked === whole) return [];
   let end = CUT.length;
   return parts.map((part) => {

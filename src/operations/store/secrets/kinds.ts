@@ -2,11 +2,11 @@
 import { isDistinctive, type Secret } from '../../../core/base/text/secrets.ts';
 import { passwordsIn, withParts } from './parts.ts';
 
-/** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey` or `TOKEN_2`, after `wordsOf`. */
+/** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey`, `STRIPE_SK` or `TOKEN_2`, after `wordsOf`. */
 const CREDENTIAL = new RegExp(
   `(${[
     'pass(word|wd|phrase|code)|(?<!by|com)pass|pwd?|secret|token|credentials?',
-    String.raw`\w key|(api|master)key|\b(psk|salt|pepper|mnemonic|cookie)`,
+    String.raw`\w (key|sk)|(api|master)key|\b(psk|salt|pepper|mnemonic|cookie)`,
     String.raw`\b(pin|[th]?otp|cv[vc])( code)?|\b(access|auth|recovery|security|verification|mfa|2fa) code`,
   ].join('|')})( ?\\d+)?$`,
 );
@@ -16,6 +16,7 @@ const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|webhoo
 const NO_CREDENTIAL = new RegExp(
   [
     String.raw`\b(partition|sort|range|primary|foreign|routing|shard|cache|lock|leader|object) ?key$`,
+    String.raw`\b(table|index|dynamo ?(db)?|ddb|[gl]si ?\d*) sk$`,
     '(?<!webhook) (url|uri|endpoint|host|path|file|dir)$',
     ' (name|prefix|header|mode|type|method|provider|algorithm|issuer|audience|realm)$',
     String.raw`\bkeyspace$`,
