@@ -121,11 +121,19 @@ const UNSUPPORTED = {
 };
 const later = (value: string) => `sim.sleep(5).then(() => ${value})`;
 /** Each is true if EXPECTED is 1. */
-const UNAWAITED = {
-  resolves: `define((sim) => void expect(${later('1')}).resolves.toBe(+process.env.EXPECTED));`,
-  'resolves.not': `define((sim) => void expect(${later('2')}).resolves.not.toBe(+process.env.EXPECTED));`,
-  rejects: `define((sim) => void expect(${later('Promise.reject(1)')}).rejects.toBe(+process.env.EXPECTED));`,
+const ASYNC_ASSERTIONS = {
+  resolves: `expect(${later('1')}).resolves.toBe(+process.env.EXPECTED)`,
+  'resolves.not': `expect(${later('2')}).resolves.not.toBe(+process.env.EXPECTED)`,
+  rejects: `expect(${later('Promise.reject(1)')}).rejects.toBe(+process.env.EXPECTED)`,
 };
+const STARTS = Object.fromEntries(
+  Object.entries(ASYNC_ASSERTIONS).flatMap(([name, code]) => [
+    [`unawaited ${name}`, `define((sim) => void ${code});`],
+    [`awaited ${name}`, `define(async (sim) => { const early = ${code}; await sim.sleep(1); await early; });`],
+    [`returned ${name}`, `define((sim) => ${code});`],
+    [`late ${name}`, `define((sim) => void setTimeout(() => ${code}, 5));`],
+  ]),
+);
 const DUPLICATES = {
   'a suite that only the nodes skip': "define(); node_describe('a', { skip: !process.env.SLOW }, () => define());",
   'a suite of the required node:test': "define(); require('node:test').describe('a', () => define());",
@@ -141,7 +149,7 @@ writeFileSync(
   if (process.env.CASE === 'exports') {
     for (const each of [${Object.keys(vitest)}, ${Object.keys(nodeTest).map((name) => `node_${name}`)}]) assert(each);
     define();
-  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED, ...UNAWAITED, ...DUPLICATES })}`,
+  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED, ...STARTS, ...DUPLICATES })}`,
 );
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
@@ -151,7 +159,8 @@ async function outcomeOf(name: string, env: object = {}) {
     run: { for: '1s', settle: 0, tests: ['test'] },
   });
   const { result, output } = simulate(scenario);
-  return { verdict: result.verdict, output, warnings: result.warnings ?? [] };
+  const failure = result.violations[0]?.message;
+  return { verdict: result.verdict, failure, output, warnings: result.warnings ?? [] };
 }
 
 describe('a simulation', () => {
@@ -173,10 +182,18 @@ describe('a simulation', () => {
     expect((await outcomeOf(name)).verdict).toBe('inconclusive');
   });
 
-  it.each(Object.keys(UNAWAITED))('fails if it does not await %s, but only if that is false', async (name) => {
-    expect((await outcomeOf(name, { EXPECTED: 2 })).verdict).toBe('fail');
-    expect((await outcomeOf(name, { EXPECTED: 1 })).verdict).toBe('pass');
+  it.each(Object.keys(ASYNC_ASSERTIONS))('fails if it does not await %s, even if that is true', async (name) => {
+    expect((await outcomeOf(`unawaited ${name}`, { EXPECTED: 1 })).failure).toContain('was not awaited');
+    expect((await outcomeOf(`unawaited ${name}`, { EXPECTED: 2 })).failure).toContain('AssertionError');
   });
+
+  it.each(Object.keys(STARTS).filter((name) => !name.startsWith('unawaited')))(
+    'fails only if its %s is false',
+    async (name) => {
+      expect((await outcomeOf(name, { EXPECTED: 2 })).verdict).toBe('fail');
+      expect((await outcomeOf(name, { EXPECTED: 1 })).verdict).toBe('pass');
+    },
+  );
 
   it.each(Object.keys(DUPLICATES))('fails if %s repeats its name', async (name) => {
     expect((await outcomeOf(name)).verdict).toBe('fail');

@@ -49,7 +49,7 @@ function load(name: string, { project }: Port, { absent }: ProgramInfo): unknown
   if (absent.includes(name) || isNotInstalled) throw notFound(name);
   // Throw a catchable error for a native addon or a JSON file. Packages fall back to JavaScript if an addon is missing,
   // and to default values if a JSON file is missing.
-  const feature = `Loading '${name}' by a computed name`;
+  const feature = `Loading '${name}' by a computed name or an alias of require`;
   if (json !== null && !name.endsWith('.node')) unsupported(feature);
   throw missingBecauseOf(name, feature);
 }

@@ -8,6 +8,7 @@ import { loadWalker } from '../../../io/build-tools.ts';
 import { isFile, isInstalled } from '../../../io/files.ts';
 import { packageOf } from '../port.ts';
 import { Bindings } from './bindings.ts';
+import { COMMON_JS_NAMES } from './common-js-names.ts';
 import { parseFile } from './idioms.ts';
 import { VIRTUAL } from './modules.ts';
 import { ancestorsOf } from './project.ts';
@@ -19,7 +20,6 @@ const TOOLS = new RegExp(
     'esbuild|vite|webpack|rollup|rolldown|rspack|parcel|tsup|tsdown|ncc|wrangler',
   ].join('|')})\\b`,
 );
-const COMMON_JS_NAMES = ['require', 'module', 'exports', '__dirname', '__filename'];
 /** The files for which no compiler is needed. */
 const PLAIN_FILE = /\.([cm]?js|json)$/;
 

@@ -57,7 +57,7 @@ export function editsForIdioms(
     bindings.declarationOf(nameOf(id), id)!.references.some((use) => use.isWrite() && !use.init);
   const loaders = (followsLoaders ? declarators : [])
     .filter(({ id }) => loaderName.test(nameOf(id)) && !isReassigned(id))
-    .filter(createsRequire);
+    .filter(({ init }) => createsRequire(init));
   for (const each of loaders)
     replace(each, nameOf(each.id) === 'require' ? NO_DECLARATOR : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
@@ -65,7 +65,9 @@ export function editsForIdioms(
     return declared === undefined ? name === 'require' : loaders.some(({ id }) => id === declared.identifiers[0]);
   };
   const isRequire = (node: AnyNode) =>
-    node.type === 'Identifier' && loaderName.test(node.name) && isLoader(node.name, node);
+    node.type === 'Identifier'
+      ? loaderName.test(node.name) && isLoader(node.name, node)
+      : followsLoaders && createsRequire(node) && isLoader('require', node);
   for (const call of calls) {
     const [{ callee }, [argument, other]] = [call, call.arguments];
     if (loaders.some(({ start, end }) => start < call.start && call.end <= end)) continue;
@@ -114,10 +116,10 @@ function ifOfProcess(
   ];
 }
 
-/** Matches `name = createRequire(import.meta.url)`. */
-function createsRequire({ init }: VariableDeclarator): boolean {
-  if (init?.type !== 'CallExpression') return false;
-  const [base] = init.arguments;
+/** Matches `createRequire(import.meta.url)`. */
+function createsRequire(node: AnyNode | null | undefined): boolean {
+  if (node?.type !== 'CallExpression') return false;
+  const [base] = node.arguments;
   const isOwnFile = base?.type === 'MemberExpression' && base.object.type === 'MetaProperty' && nameOf(base) === 'url';
-  return isOwnFile && nameOf(init.callee) === 'createRequire';
+  return isOwnFile && nameOf(node.callee) === 'createRequire';
 }

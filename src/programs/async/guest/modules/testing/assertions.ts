@@ -1,5 +1,6 @@
 // Adapts Chai, to which Vitest has added its matchers, to a simulation. No test of Vitest is running there.
 import { system } from '../support.ts';
+import { runningTest } from './running-test.ts';
 
 type Action = (...args: unknown[]) => unknown;
 
@@ -21,14 +22,16 @@ export function adaptChai(chai: Chai): Chai {
     const { get } = Object.getOwnPropertyDescriptor(prototype, name)!;
     Object.defineProperty(prototype, name, {
       get() {
-        return watched(get!.call(this));
+        if (runningTest === null) return watched(get!.call(this));
+        this.withTest(runningTest);
+        return get!.call(this);
       },
     });
   }
   return chai;
 }
 
-/** Makes the test wait for an assertion that it does not await. If that is false, its rejection fails the test. */
+/** Makes the run wait for an assertion outside a simulation's body. If that is false, its rejection fails the run. */
 function watched(assertion: object): object {
   return new Proxy(assertion, {
     get(_, key) {
