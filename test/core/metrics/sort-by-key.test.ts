@@ -6,7 +6,8 @@ it('agrees with the built-in sort, also on the order of equal keys', async () =>
   const offsets = fc.array(fc.nat(40), { maxLength: 200, size: 'max' });
   const agrees = fc.property(offsets, fc.constantFrom(-1, 0, 1, 10), (given, step) => {
     const keys = given.map((offset, index) => offset + step * index);
-    expect(sortByKey([...keys.keys()], keys)).toEqual([...keys.keys()].sort((a, b) => keys[a]! - keys[b]!));
+    const sorted = sortByKey(Int32Array.from(keys.keys()), Float64Array.from(keys));
+    expect([...sorted]).toEqual([...keys.keys()].sort((a, b) => keys[a]! - keys[b]!));
   });
   await fc.assert(agrees, { seed: 1, numRuns: 200 });
 });

@@ -87,7 +87,7 @@ export function dividedLatencies(
   ];
   return all
     .filter(({ list }) => list.length > 0)
-    .map(({ list, ...part }) => ({ ...part, values: Float64Array.from(list) }));
+    .map(({ list, ...part }) => ({ ...part, values: new Float64Array(list) }));
 }
 
 /**

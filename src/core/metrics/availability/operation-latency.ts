@@ -74,16 +74,12 @@ function endsOfSeries(
   endUs: Microseconds,
 ): ReadonlyMap<ClientOperation, Microseconds> {
   const ends = new Map<ClientOperation, Microseconds>();
-  const byClient = new Map<ClientOperation['client'], Microseconds>();
-  for (const operation of operations.toReversed()) {
+  const byClient: Microseconds[] = [];
+  for (let index = operations.length - 1; index >= 0; index -= 1) {
+    const operation = operations[index]!;
     const { client, endedUs } = operation;
-    if (isAnswered(operation)) {
-      byClient.delete(client);
-      continue;
-    }
-    const lastUs = Math.max(byClient.get(client) ?? 0, endedUs ?? endUs);
-    byClient.set(client, lastUs);
-    ends.set(operation, lastUs);
+    byClient[client] = isAnswered(operation) ? 0 : Math.max(byClient[client] ?? 0, endedUs ?? endUs);
+    if (!isAnswered(operation)) ends.set(operation, byClient[client]);
   }
   return ends;
 }
@@ -98,10 +94,14 @@ export interface LatencyRange {
 
 /** Returns null if there are no latencies. */
 export function rangeOf(...lists: readonly Float64Array[]): LatencyRange | null {
-  let [count, sumUs, minUs, maxUs] = [0, 0, Number.POSITIVE_INFINITY, 0];
+  let count = 0;
+  let sumUs = 0;
+  let minUs = Number.POSITIVE_INFINITY;
+  let maxUs = 0;
   for (const latencies of lists) {
     count += latencies.length;
-    for (const latencyUs of latencies) {
+    for (let index = 0; index < latencies.length; index += 1) {
+      const latencyUs = latencies[index]!;
       sumUs += latencyUs;
       minUs = Math.min(minUs, latencyUs);
       maxUs = Math.max(maxUs, latencyUs);

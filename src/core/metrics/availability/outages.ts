@@ -49,12 +49,13 @@ export class Outages {
   constructor({ service, disturbances, vacancies }: Sources) {
     const { waits, stalls, rule } = service;
     const { outages, outageStalls, measuredFromUs } = disturbances;
-    const isLong = (period: Period) => lengthOf(period) > rule.outageThresholdUs;
     this.periods = outages.map((period) => ({ ...period, resumedUs: service.firstAnswerTo(0, period.untilUs) }));
 
     const worstOf = (periods: readonly Period[], client: NodeId | null) => {
       const answeredUs = service.usefulAnswers.findLast((each) => client === null || each.client === client)?.endedUs;
-      const unfinished = periods.filter((period) => isLong(period) && period.untilUs > (answeredUs ?? 0));
+      const unfinished = periods.filter(
+        ({ fromUs, untilUs }) => untilUs > (answeredUs ?? 0) && untilUs - fromUs > rule.outageThresholdUs,
+      );
       const goesOn = unfinished.length > 0;
       const worst = longestOf(goesOn ? unfinished : periods, measuredFromUs);
       return { client, fromUs: worst.fromUs, lengthUs: lengthOf(worst), goesOn };

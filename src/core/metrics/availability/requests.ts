@@ -1,7 +1,7 @@
 // Counts what became of the clients' requests during each fault, and without faults.
 import type { Microseconds } from '../../sim/message.ts';
 import type { MeasuredRun } from '../metric.ts';
-import { clipped, lengthOf, merged, overlapping, type Period, totalOf } from '../timeline/periods.ts';
+import { clipped, lastOverlapping, lengthOf, merged, type Period, totalOf } from '../timeline/periods.ts';
 import type { Fault } from '../timeline/timeline.ts';
 
 /** The finished operations that overlap a fault or its recovery. */
@@ -32,21 +32,27 @@ export function requestCountsOf(run: MeasuredRun, kindOf: (fault: Fault) => stri
   for (const part of kinds.flat()) countOf(part.fault.id).timeUs += lengthOf(part);
   // The start-up would distort the comparison with a fault.
   const fromUs = periods.length === 0 ? 0 : Math.min(disturbances.measuredFromUs, untilUs);
-  countOf(null).timeUs = untilUs - fromUs - totalOf(clipped(merged(periods), fromUs, untilUs));
+  const calm = countOf(null);
+  calm.timeUs = untilUs - fromUs - totalOf(clipped(merged(periods), fromUs, untilUs));
 
   for (const operation of service.operations) {
     if (operation.outcome === null) continue;
-    const result = service.rule.isAnswer(operation) ? 'answered' : 'failed';
+    const isAnswer = service.rule.isAnswer(operation);
     let isCalm = operation.invokedUs >= fromUs;
     for (const parts of kinds) {
-      const part = overlapping(parts, operation.invokedUs, operation.endedUs!).at(-1);
+      const part = lastOverlapping(parts, operation.invokedUs, operation.endedUs!);
       if (part === undefined) continue;
-      countOf(part.fault.id)[result] += 1;
+      addRequest(counts.get(part.fault.id)!, isAnswer);
       isCalm = false;
     }
-    if (isCalm) countOf(null)[result] += 1;
+    if (isCalm) addRequest(calm, isAnswer);
   }
   return [...counts.values()];
+}
+
+function addRequest(count: RequestCount, isAnswer: boolean): void {
+  if (isAnswer) count.answered += 1;
+  else count.failed += 1;
 }
 
 function withRecoveries({ timeline, incidents }: MeasuredRun): readonly FaultPeriod[] {

@@ -1,3 +1,4 @@
+import { eachOf } from '../../sim/each-of.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.ts';
 import { firstAnswerAmong } from '../timeline/first-answer.ts';
@@ -18,6 +19,8 @@ export class Service {
   readonly endUs: Microseconds;
   readonly rule: OutageRule;
   private readonly known: {
+    writes?: readonly ClientOperation[];
+    usefulWrites?: readonly ClientOperation[];
     waits?: readonly Wait[];
     stalls?: readonly Period[];
     idleByEnd?: ReadonlyMap<Microseconds, Microseconds>;
@@ -34,22 +37,27 @@ export class Service {
     this.operations = operations;
     this.endUs = endUs;
     this.rule = rule;
-    const answered = operations.filter(isAnswered);
-    const times = answered.map(({ endedUs }) => endedUs!);
-    const order = sortByKey(
-      answered.map((_, index) => index),
-      times,
-    );
-    this.answered = order.map((index) => answered[index]!);
-    this.answers = order.map((index) => times[index]!);
+    this.answered = inResponseOrder(operations.filter(isAnswered));
+    this.answers = eachOf(this.answered, ({ endedUs }) => endedUs!);
     this.usefulAnswers = this.answered.filter(rule.isAnswer);
   }
 
+  /** @internal The writes among `operations`. */
+  get writes(): readonly ClientOperation[] {
+    this.known.writes ??= this.operations.filter(this.rule.isWrite);
+    return this.known.writes;
+  }
+
+  /** @internal The writes among `usefulAnswers`. */
+  get usefulWrites(): readonly ClientOperation[] {
+    this.known.usefulWrites ??= this.usefulAnswers.filter(this.rule.isWrite);
+    return this.known.usefulWrites;
+  }
+
   get waits(): readonly Wait[] {
-    this.known.waits ??= [
-      ...waitsOf(this.operations, this.rule, this.endUs, this.faults),
-      ...silencesOf(this.faults, this.usefulAnswers, this.endUs),
-    ];
+    this.known.waits ??= waitsOf(this.operations, this.rule, this.endUs, this.faults).concat(
+      silencesOf(this.faults, this.usefulAnswers, this.endUs),
+    );
     return this.known.waits;
   }
 
@@ -96,4 +104,15 @@ export class Service {
       slices[Math.min(count - 1, Math.floor((endedUs! * count) / this.endUs))]! += 1;
     return slices;
   }
+}
+
+function inResponseOrder(answered: readonly ClientOperation[]): readonly ClientOperation[] {
+  const order = new Int32Array(answered.length);
+  const times = new Float64Array(answered.length);
+  for (let index = 0; index < answered.length; index += 1) {
+    order[index] = index;
+    times[index] = answered[index]!.endedUs!;
+  }
+  sortByKey(order, times);
+  return eachOf(answered, (_, position) => answered[order[position]!]!);
 }

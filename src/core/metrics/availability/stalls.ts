@@ -1,3 +1,4 @@
+import { eachOf } from '../../sim/each-of.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import { coverageOf, merged, type Period } from '../timeline/periods.ts';
@@ -52,6 +53,7 @@ export function waitsOf(
   endUs: Microseconds,
   faults: readonly Period[],
 ): Wait[] {
+  if (operations.length === 0) return [];
   const faultyUs = coverageOf(merged(faults));
   /** For each client, when it is next served an operation of any type. */
   const clientServedUs: Microseconds[] = [];
@@ -94,27 +96,89 @@ export function waitsOf(
     nextOfAll = nextOfClient[client] = ofType.next = wait;
     return wait;
   };
-  return operations.toReversed().map(waitOf).reverse();
+  return eachOf(operations.toReversed(), waitOf).reverse();
 }
 
-const [ENDS, SERVED, STARTS] = [0, 1, 2];
+/** The kinds of events in a wait. */
+const ENDS = 0;
+const SERVED = 1;
+const STARTS = 2;
 
 /**
  * Lists the events of the waits in chronological order. Event 3n + k is the event of kind k in wait n. Its key is
  * 3t + k, where t is its time, so that simultaneous events are ordered by kind.
  */
-function eventsOf(waits: readonly Wait[]): { events: readonly number[]; keys: readonly number[] } {
-  const keys = new Array<number>(3 * waits.length);
-  const events: number[] = [];
-  for (let first = 0; first < keys.length; first += 3) {
-    const { fromUs, untilUs, servedUs } = waits[first / 3]!;
+function eventsOf(waits: readonly Wait[]): Int32Array {
+  const keys = new Float64Array(3 * waits.length);
+  const events = new Int32Array(keys.length);
+  let count = 0;
+  for (let index = 0; index < waits.length; index += 1) {
+    const { fromUs, untilUs, servedUs } = waits[index]!;
+    const first = 3 * index;
     keys[first + ENDS] = 3 * untilUs + ENDS;
     keys[first + SERVED] = 3 * (servedUs ?? 0) + SERVED;
     keys[first + STARTS] = 3 * fromUs + STARTS;
-    events.push(first + STARTS, first + ENDS);
-    if (servedUs !== null) events.push(first + SERVED);
+    events[count++] = first + STARTS;
+    events[count++] = first + ENDS;
+    if (servedUs !== null) events[count++] = first + SERVED;
   }
-  return { events: sortByKey(events, keys), keys };
+  return sortByKey(events.subarray(0, count), keys);
+}
+
+/** A range of consecutive events, which counts the clients that wait throughout it and those that are served in it. */
+class SlidingWindow {
+  /** The number of waiting clients, less the number of other clients that are served. */
+  lead = 0;
+  private readonly waits: readonly Wait[];
+  private readonly waiting: Int32Array;
+  private readonly served: Int32Array;
+  /** Marks the start events before the window, and the end events before or inside it. */
+  private readonly hasPassed: Uint8Array;
+
+  constructor(waits: readonly Wait[]) {
+    const clients = waits.reduce((count, { client }) => Math.max(count, client + 1), 0);
+    this.waits = waits;
+    this.waiting = new Int32Array(clients);
+    this.served = new Int32Array(clients);
+    this.hasPassed = new Uint8Array(3 * waits.length);
+  }
+
+  enter(event: number): void {
+    const kind = event % 3;
+    if (kind === SERVED) this.count(event, this.served, 1);
+    if (kind !== ENDS) return;
+    if (this.hasPassed[event + STARTS]) this.count(event, this.waiting, -1);
+    this.hasPassed[event] = 1;
+  }
+
+  leave(event: number): void {
+    const kind = event % 3;
+    if (kind === SERVED) this.count(event, this.served, -1);
+    if (kind !== STARTS) return;
+    if (!this.hasPassed[event - STARTS]) this.count(event, this.waiting, 1);
+    this.hasPassed[event] = 1;
+  }
+
+  timeOf(event: number): Microseconds {
+    const { fromUs, untilUs, servedUs } = this.waitOf(event);
+    const kind = event % 3;
+    return kind === STARTS ? fromUs : kind === ENDS ? untilUs : servedUs!;
+  }
+
+  private waitOf(event: number): Wait {
+    return this.waits[(event / 3) | 0]!;
+  }
+
+  private count(event: number, counts: Int32Array, step: number): void {
+    const { client } = this.waitOf(event);
+    const before = this.voteOf(client);
+    counts[client]! += step;
+    this.lead += this.voteOf(client) - before;
+  }
+
+  private voteOf(client: NodeId): number {
+    return this.waiting[client]! > 0 ? 1 : this.served[client]! > 0 ? -1 : 0;
+  }
 }
 
 /**
@@ -123,37 +187,16 @@ function eventsOf(waits: readonly Wait[]): { events: readonly number[]; keys: re
  * part of a stall meets the same condition, so a sliding window finds all stalls.
  */
 export function stallsOf(waits: readonly Wait[]): readonly Period[] {
-  const { events, keys } = eventsOf(waits);
-  const timeOf = (event: number) => Math.floor(keys[event]! / 3);
-  const clients = waits.reduce((count, { client }) => Math.max(count, client + 1), 0);
-  const [waiting, served] = [new Int32Array(clients), new Int32Array(clients)];
-  const voteOf = (client: NodeId) => (waiting[client]! > 0 ? 1 : served[client]! > 0 ? -1 : 0);
-  let lead = 0;
-  const count = (event: number, counts: Int32Array, step: number) => {
-    const { client } = waits[Math.floor(event / 3)]!;
-    lead -= voteOf(client);
-    counts[client]! += step;
-    lead += voteOf(client);
-  };
-  // `hasPassed` marks the start events before the sliding window, and the end events before or inside the window.
-  const hasPassed = new Uint8Array(keys.length);
-  let right = 0;
-  const widen = () => {
-    const event = events[right++]!;
-    if (event % 3 === SERVED) count(event, served, 1);
-    if (event % 3 === ENDS && hasPassed[event + STARTS]) count(event, waiting, -1);
-    if (event % 3 === ENDS) hasPassed[event] = 1;
-  };
+  if (waits.length === 0) return [];
+  const events = eventsOf(waits);
+  const sliding = new SlidingWindow(waits);
   const stalls: Period[] = [];
-  for (let left = 0; left < events.length; left += 1) {
-    const event = events[left]!;
-    while (right <= left) widen();
-    if (event % 3 === SERVED) count(event, served, -1);
-    if (event % 3 === STARTS && !hasPassed[event - STARTS]) count(event, waiting, 1);
-    if (event % 3 === STARTS) hasPassed[event] = 1;
-    if (lead <= 0) continue;
-    while (lead > 0) widen();
-    stalls.push({ fromUs: timeOf(event), untilUs: timeOf(events[right - 1]!) });
+  for (let left = 0, right = 0; left < events.length; left += 1) {
+    if (right === left) sliding.enter(events[right++]!);
+    sliding.leave(events[left]!);
+    if (sliding.lead <= 0) continue;
+    while (sliding.lead > 0) sliding.enter(events[right++]!);
+    stalls.push({ fromUs: sliding.timeOf(events[left]!), untilUs: sliding.timeOf(events[right - 1]!) });
   }
   return stalls;
 }

@@ -2,8 +2,7 @@
 // test/core/metrics/caveat-limits.test.ts has a history on each side of every constant in this folder.
 
 import { firstIndex } from '../../base/collections/sorted.ts';
-import type { Microseconds } from '../../sim/message.ts';
-import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { Wait } from '../availability/stalls.ts';
 import type { MeasuredRun } from '../metric.ts';
 import { firstAnswerAmong } from '../timeline/first-answer.ts';
@@ -140,13 +139,16 @@ function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
   if (timeline.faults.length === 0) return [];
   const { outageThresholdUs } = service.rule;
   const faulty = merged(timeline.faults);
-  // A client's first operation has to find the leader.
-  const firstAnswers = new Map(service.usefulAnswers.toReversed().map(({ client, endedUs }) => [client, endedUs!]));
-  const startedUs = Math.min(timeline.faults[0]!.fromUs, Math.max(...firstAnswers.values()));
   const isCalm = ({ fromUs }: Period) =>
-    fromUs >= startedUs &&
     overlapping(faulty, fromUs - outageThresholdUs - 1, fromUs + disturbances.limitUs + 1).length === 0;
-  const caveats = disturbances.abnormal.filter(isCalm).map((stall): Caveat => {
+  const calm = disturbances.abnormal.filter(isCalm);
+  if (calm.length === 0) return [];
+  // A client's first operation has to find the leader.
+  const firstAnswers = new Map<NodeId, Microseconds>();
+  for (const { client, endedUs } of service.usefulAnswers) firstAnswers.getOrInsert(client, endedUs!);
+  const startedUs = Math.min(timeline.faults[0]!.fromUs, Math.max(...firstAnswers.values()));
+  const started = calm.filter(({ fromUs }) => fromUs >= startedUs);
+  const caveats = started.map((stall): Caveat => {
     const fault = faultAt(stall.fromUs, run);
     const isOutage = overlapping(disturbances.outages, stall.fromUs, stall.untilUs).length > 0;
     // A stall that a fault prolongs shows only its first part to be independent of that fault.
@@ -170,16 +172,11 @@ function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
  * does a read that fails or hangs.
  */
 function rareRequests(run: MeasuredRun): readonly Caveat[] {
-  const { incidents, service, vacancies, disturbances, endUs } = run;
+  const { incidents, service, disturbances } = run;
   if (incidents.length === 0) return [];
-  const { isAnswer, isWrite, outageThresholdUs } = service.rule;
-  const hasWrites = service.operations.some(isWrite);
-  const counts = (operation: ClientOperation) => !hasWrites || isWrite(operation);
-  const answers = service.usefulAnswers.filter(counts);
-  const inFlight = service.operations
-    .filter((each) => counts(each) || !isAnswer(each) || each.endedUs! - each.invokedUs > disturbances.limitUs)
-    .map(({ invokedUs, endedUs }) => ({ fromUs: invokedUs, untilUs: endedUs ?? endUs }));
-  const gaps = gapsBetween(merged([...inFlight, ...vacancies].sort((a, b) => a.fromUs - b.fromUs)));
+  const { outageThresholdUs } = service.rule;
+  const answers = service.writes.length > 0 ? service.usefulWrites : service.usefulAnswers;
+  const gaps = untestedGapsOf(run);
   return incidents.flatMap((incident, index): Caveat[] => {
     const { faults, mainFault, recovery, unaskedUs } = incident;
     const answeredUs = firstAnswerAmong(answers, faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
@@ -202,6 +199,27 @@ function rareRequests(run: MeasuredRun): readonly Caveat[] {
   });
 }
 
-function gapsBetween(disjoint: readonly Period[]): readonly Period[] {
-  return disjoint.map(({ fromUs }, index) => ({ fromUs: disjoint[index - 1]?.untilUs ?? 0, untilUs: fromUs }));
+/** The periods in which neither an operation in flight nor a vacancy shows whether the service works. */
+function untestedGapsOf({ service, vacancies, disturbances, endUs }: MeasuredRun): readonly Period[] {
+  const { operations, writes, rule } = service;
+  const gaps: Period[] = [];
+  let testedUntilUs = 0;
+  const addTest = (fromUs: Microseconds, untilUs: Microseconds) => {
+    if (fromUs > testedUntilUs) gaps.push({ fromUs: testedUntilUs, untilUs: fromUs });
+    testedUntilUs = Math.max(testedUntilUs, untilUs);
+  };
+  let next = 0;
+  const addVacanciesUpTo = (timeUs: Microseconds) => {
+    for (; next < vacancies.length && vacancies[next]!.fromUs <= timeUs; next += 1)
+      addTest(vacancies[next]!.fromUs, vacancies[next]!.untilUs);
+  };
+  for (const operation of operations) {
+    const { invokedUs, endedUs } = operation;
+    const isQuick = rule.isAnswer(operation) && endedUs! - invokedUs <= disturbances.limitUs;
+    if (isQuick && writes.length > 0 && !rule.isWrite(operation)) continue;
+    addVacanciesUpTo(invokedUs);
+    addTest(invokedUs, endedUs ?? endUs);
+  }
+  addVacanciesUpTo(NEVER);
+  return gaps;
 }

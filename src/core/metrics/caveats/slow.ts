@@ -5,7 +5,7 @@ import type { Microseconds } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import type { Service } from '../availability/service.ts';
 import type { MeasuredRun } from '../metric.ts';
-import { lengthOf, merged, overlapping, type Period } from '../timeline/periods.ts';
+import { lastOverlapping, lengthOf, merged, type Period } from '../timeline/periods.ts';
 
 export interface SlowPeriod extends Period {
   /** The longest time for which operations waited while none like them was answered. */
@@ -46,7 +46,7 @@ export function slowPeriodsOf(run: MeasuredRun): readonly SlowPeriod[] {
     const operations = service.operations.filter(
       (each) => belongs(each) && each.invokedUs >= disturbances.measuredFromUs,
     );
-    const calm = operations.filter(({ invokedUs }) => overlapping(disturbed, invokedUs, invokedUs + 1).length === 0);
+    const calm = operations.filter(({ invokedUs }) => !lastOverlapping(disturbed, invokedUs, invokedUs + 1));
     return {
       operations,
       answersUs: service.usefulAnswers.filter(belongs).map(({ endedUs }) => endedUs!),
@@ -67,14 +67,14 @@ function slowPeriodIn(
     const late = invoked.filter(isLate);
     const fraction = late.length / invoked.length;
     const isSlow = areOftenLate(late.length, fraction, usualLateFraction);
-    return { late, fraction, isSlow, silenceUs: longestSilence(invoked, answersUs, service) };
+    return { late, fraction, isSlow, invoked, answersUs };
   });
   const slow = parts.filter(({ isSlow }) => isSlow);
   const late = slow.flatMap((part) => part.late);
   if (late.length === 0) return null;
   const fromUs = late.reduce((first, { invokedUs }) => Math.min(first, invokedUs), service.endUs);
   const untilUs = late.reduce((last, { endedUs }) => Math.max(last, endedUs ?? service.endUs), 0);
-  const silenceUs = Math.max(...parts.map((part) => part.silenceUs));
+  const silenceUs = Math.max(...parts.map(({ invoked, answersUs }) => longestSilence(invoked, answersUs, service)));
   if (isSingleWait({ fromUs, untilUs }, late, silenceUs, service)) return null;
   return {
     fromUs,

@@ -22,10 +22,9 @@ type Check = (incident: Incident, boundUs: Microseconds) => readonly Caveat[];
 /** Returns at most one caveat for each incident, which is that of the highest bound in doubt. */
 export function stillFailing(run: MeasuredRun, boundsUs: readonly Microseconds[]): readonly Caveat[] {
   if (boundsUs.length === 0) return [];
-  const { operations, rule } = run.service;
-  const finished = operations.filter(({ outcome }) => outcome !== null);
+  const { operations, writes } = run.service;
   // Successful reads may outnumber the writes that fail.
-  const checks = [finished, finished.filter(rule.isWrite)].map((some) => checkOf(some, run));
+  const checks = [operations, writes].map((some) => checkOf(some, run));
   const descending = boundsUs.toSorted((a, b) => b - a);
   return run.incidents.flatMap((incident) => {
     const caveats = descending.flatMap((boundUs) => checks.flatMap((check) => check(incident, boundUs)));
@@ -34,24 +33,24 @@ export function stillFailing(run: MeasuredRun, boundsUs: readonly Microseconds[]
 }
 
 function checkOf(operations: readonly ClientOperation[], run: MeasuredRun): Check {
-  const { service, timeline, disturbances, incidents } = run;
-  const hasFailed = (operation: ClientOperation) => !service.rule.isAnswer(operation);
-  const faulty = merged(timeline.faults);
-  const calm = operations.filter(
-    (each) => each.invokedUs >= disturbances.measuredFromUs && met(faulty, each).length === 0,
-  );
-  const usualFraction = calm.filter(hasFailed).length / Math.max(1, calm.length);
-  const toleratedFraction = Math.max(TOLERATED_FRACTION, ABOVE_USUAL_FACTOR * usualFraction);
+  const { service, incidents } = run;
+  const hasFailed = (operation: ClientOperation) => isFinished(operation) && !service.rule.isAnswer(operation);
   const recoveries = incidents.map(({ recovery }) => recovery);
+  let usualFraction: number | undefined;
 
   return ({ faults, mainFault, recovery }, boundUs) => {
     const { fromUs } = faults[0]!;
     // The recovery from a later fault has a sample of its own.
-    const isOwn = (operation: ClientOperation) => met(recoveries, operation).every((each) => each === recovery);
+    const isOwn = (operation: ClientOperation) =>
+      isFinished(operation) && met(recoveries, operation).every((each) => each === recovery);
     return faults.flatMap(({ untilUs }): Caveat[] => {
-      const later = invokedIn({ fromUs: fromUs + boundUs, untilUs }, operations).filter(isOwn);
-      const failed = later.filter(hasFailed);
-      if (later.length < FEWEST_OPERATIONS || failed.length <= toleratedFraction * later.length) return [];
+      const invoked = invokedIn({ fromUs: fromUs + boundUs, untilUs }, operations);
+      const failed = invoked.filter(hasFailed).filter(isOwn);
+      if (failed.length === 0) return [];
+      const later = invoked.filter(isOwn);
+      if (later.length < FEWEST_OPERATIONS || failed.length <= TOLERATED_FRACTION * later.length) return [];
+      usualFraction ??= usualFractionOf(operations, hasFailed, run);
+      if (failed.length <= ABOVE_USUAL_FACTOR * usualFraction * later.length) return [];
       const lengthUs = failed.at(-1)!.endedUs! - fromUs;
       const counts = { count: failed.length, outOf: later.length };
       return [
@@ -59,6 +58,23 @@ function checkOf(operations: readonly ClientOperation[], run: MeasuredRun): Chec
       ];
     });
   };
+}
+
+/** The fraction of the operations outside the faults that fail. */
+function usualFractionOf(
+  operations: readonly ClientOperation[],
+  hasFailed: (operation: ClientOperation) => boolean,
+  { timeline, disturbances }: MeasuredRun,
+): number {
+  const faulty = merged(timeline.faults);
+  const calm = operations.filter(
+    (each) => isFinished(each) && each.invokedUs >= disturbances.measuredFromUs && met(faulty, each).length === 0,
+  );
+  return calm.filter(hasFailed).length / Math.max(1, calm.length);
+}
+
+function isFinished({ outcome }: ClientOperation): boolean {
+  return outcome !== null;
 }
 
 /** The periods in which an operation was in flight. */

@@ -2,7 +2,8 @@
 import type { Microseconds } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import type { Service } from '../availability/service.ts';
-import { clipped, firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, type Period } from './periods.ts';
+import { selectRank } from '../statistics/select-rank.ts';
+import { clipped, firstStartingFrom, lastOverlapping, lengthOf, merged, NEVER, type Period } from './periods.ts';
 
 /** A stall is abnormal if it exceeds the usual latency by this factor. */
 const ABNORMAL_FACTOR = 3;
@@ -40,33 +41,37 @@ export function disturbancesOf(service: Service, faults: readonly Period[], atte
   return { measuredFromUs, limitUs, abnormal: merged(abnormal), outages, outageStalls };
 }
 
-function limitOf({ usefulAnswers, rule }: Service, faults: readonly Period[], attemptUs: Microseconds): Microseconds {
-  const startUpUs = usefulAnswers[0]?.endedUs ?? NEVER;
-  const started = usefulAnswers.filter(({ invokedUs }) => invokedUs >= startUpUs);
+function limitOf(service: Service, faults: readonly Period[], attemptUs: Microseconds): Microseconds {
+  const startUpUs = service.usefulAnswers[0]?.endedUs ?? NEVER;
   const faulty = merged(faults);
-  const calm = started.filter(
-    ({ invokedUs, endedUs }) => (faulty[firstEndingAfter(faulty, invokedUs)]?.fromUs ?? NEVER) >= endedUs!,
-  );
-  if (calm.length > 0) return limitAmong(calm, rule);
+  const isStarted = ({ invokedUs }: ClientOperation) => invokedUs >= startUpUs;
+  const isCalm = (answer: ClientOperation) =>
+    isStarted(answer) && !lastOverlapping(faulty, answer.invokedUs, answer.endedUs!);
+  if (service.usefulAnswers.some(isCalm)) return limitAmong(isCalm, service);
   // Faults that last for the whole run are its usual conditions, as long as clients do not time out.
-  return Math.min(attemptUs, limitAmong(started, rule));
+  return Math.min(attemptUs, limitAmong(isStarted, service));
 }
 
-function limitAmong(answers: readonly ClientOperation[], rule: Service['rule']): Microseconds {
+function limitAmong(isUsual: (answer: ClientOperation) => boolean, service: Service): Microseconds {
+  const writes = service.usefulWrites.filter(isUsual);
   const quickestUs = new Map<ClientOperation['client'], Microseconds>();
-  for (const { client, invokedUs, endedUs } of answers.filter(rule.isWrite))
-    quickestUs.set(client, Math.min(endedUs! - invokedUs, quickestUs.get(client) ?? NEVER));
-  return Math.max(ABNORMAL_FACTOR * usualLatencyOf(answers, rule), DISTANCE_FACTOR * Math.max(...quickestUs.values()));
+  for (const { client, invokedUs, endedUs } of writes) {
+    if (endedUs! - invokedUs < (quickestUs.get(client) ?? NEVER)) quickestUs.set(client, endedUs! - invokedUs);
+  }
+  const usualUs = usualLatencyOf(service.usefulAnswers.filter(isUsual), writes);
+  return Math.max(ABNORMAL_FACTOR * usualUs, DISTANCE_FACTOR * Math.max(...quickestUs.values()));
 }
 
 /** A local read may be a hundred times quicker than a write, which must not make every write abnormal. */
-function usualLatencyOf(answers: readonly ClientOperation[], rule: Service['rule']): Microseconds {
-  const writes = answers.filter(rule.isWrite);
+function usualLatencyOf(answers: readonly ClientOperation[], writes: readonly ClientOperation[]): Microseconds {
   const ofAll = medianLatencyOf(answers);
   return writes.length === 0 ? ofAll : Math.max(ofAll, medianLatencyOf(writes));
 }
 
 function medianLatencyOf(answers: readonly ClientOperation[]): Microseconds {
-  const latencies = new Float64Array(answers.map(({ invokedUs, endedUs }) => endedUs! - invokedUs));
-  return latencies.sort()[Math.ceil(latencies.length / 2) - 1] ?? NEVER;
+  if (answers.length === 0) return NEVER;
+  const latencies = new Float64Array(answers.length);
+  for (let index = 0; index < answers.length; index += 1)
+    latencies[index] = answers[index]!.endedUs! - answers[index]!.invokedUs;
+  return selectRank(latencies, Math.ceil(latencies.length / 2) - 1);
 }

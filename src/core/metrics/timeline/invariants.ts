@@ -45,9 +45,14 @@ function areSorted(list: readonly Pick<Period, 'fromUs'>[]): boolean {
   return everyPair(list, (earlier, later) => earlier.fromUs <= later.fromUs);
 }
 
+/** A run has about one stall for each operation, so this check is a single loop. */
 function areOrdered(periods: readonly Period[]): boolean {
-  const endsAscend = everyPair(periods, (earlier, later) => earlier.untilUs <= later.untilUs);
-  return periods.every(isPeriod) && areSorted(periods) && endsAscend;
+  for (let index = 0; index < periods.length; index += 1) {
+    const { fromUs, untilUs } = periods[index]!;
+    const earlier = periods[Math.max(0, index - 1)]!;
+    if (!(fromUs <= untilUs && earlier.fromUs <= fromUs && earlier.untilUs <= untilUs)) return false;
+  }
+  return true;
 }
 
 function areDisjoint(periods: readonly Period[]): boolean {

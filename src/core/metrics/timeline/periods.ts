@@ -55,6 +55,16 @@ export function overlapping<Each extends Period>(
   return ordered.slice(firstEndingAfter(ordered, fromUs), firstStartingFrom(ordered, untilUs));
 }
 
+/** Like `overlapping(…).at(-1)`, but faster. */
+export function lastOverlapping<Each extends Period>(
+  ordered: readonly Each[],
+  fromUs: Microseconds,
+  untilUs: Microseconds,
+): Each | undefined {
+  const index = firstStartingFrom(ordered, untilUs) - 1;
+  return index >= 0 && ordered[index]!.untilUs > fromUs ? ordered[index] : undefined;
+}
+
 /** The part of a period that lies in an interval which it overlaps. */
 export function partOf(period: Period, fromUs: Microseconds, untilUs: Microseconds): Period {
   return { fromUs: Math.max(period.fromUs, fromUs), untilUs: Math.min(period.untilUs, untilUs) };
@@ -67,10 +77,14 @@ export function clipped(ordered: readonly Period[], fromUs: Microseconds, untilU
 /** The longest part of any period that lies in an interval. It is empty if no period overlaps the interval. */
 export function longestOf(periods: readonly Period[], fromUs: Microseconds, untilUs = NEVER): Period {
   let longest: Period = { fromUs, untilUs: fromUs };
-  for (const period of periods) {
-    if (lengthOf(period) <= lengthOf(longest)) continue;
-    const part = partOf(period, fromUs, untilUs);
-    if (lengthOf(part) > lengthOf(longest)) longest = part;
+  let longestUs = 0;
+  for (let index = 0; index < periods.length; index += 1) {
+    const period = periods[index]!;
+    const lengthUs = Math.min(period.untilUs, untilUs) - Math.max(period.fromUs, fromUs);
+    if (lengthUs > longestUs) {
+      longest = partOf(period, fromUs, untilUs);
+      longestUs = lengthUs;
+    }
   }
   return longest;
 }

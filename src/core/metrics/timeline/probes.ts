@@ -26,9 +26,10 @@ function firstInvokedFrom(operations: readonly ClientOperation[], timeUs: Micros
  * Returns a function that looks at the operations invoked from a time on. A read can be answered from a lease or a local
  * copy while the service is down, so only writes count if one is invoked within `writeWithinUs`.
  */
-export function probesOf({ operations, usefulAnswers, rule, endUs }: Service): ProbeFrom {
+export function probesOf(service: Service): ProbeFrom {
+  const { operations, usefulAnswers, rule, endUs } = service;
   const all = { attempts: operations, answers: usefulAnswers };
-  const writes = { attempts: operations.filter(rule.isWrite), answers: usefulAnswers.filter(rule.isWrite) };
+  const writes = { attempts: service.writes, answers: service.usefulWrites };
   return (timeUs, writeWithinUs = rule.outageThresholdUs) => {
     const nextWriteUs = firstInvokedFrom(writes.attempts, timeUs)?.invokedUs ?? NEVER;
     const { attempts, answers } = nextWriteUs - timeUs <= writeWithinUs ? writes : all;

@@ -9,7 +9,7 @@ type Latencies = Pick<RunResult, 'latencies' | 'latencyRange' | 'partLatencies' 
 /** @param run null if the run was not measured */
 export function latenciesOf({ scenario, simulation, episodes }: ObservedRun, run: MeasuredRun | null): Latencies {
   const timed = run === null ? [] : timedOperationsOf(run);
-  const latencies = Float64Array.from(timed.map(({ latencyUs }) => latencyUs));
+  const latencies = new Float64Array(timed.map(({ latencyUs }) => latencyUs));
   if (run === null || timed.length === 0) return { latencies, latencyRange: null };
   const { clients, network } = scenario;
   const regions = network.sites ?? scenario.regions ?? {};

@@ -105,8 +105,9 @@ function asSample(given: Samples[number], name: string, unit: string): Sample {
 
 /** A metric may have a field `period` of its own, which is dropped unless it gives the sample's value. */
 function withValidPeriod(sample: Sample): Sample {
-  const { period, ...rest } = sample;
+  const { period } = sample;
   if (period === undefined) return sample;
-  const isValid = period !== null && measuredLengthOf(period) === (sample.value ?? sample.observedUs);
-  return isValid ? sample : rest;
+  if (period !== null && measuredLengthOf(period) === (sample.value ?? sample.observedUs)) return sample;
+  const { period: _invalid, ...rest } = sample;
+  return rest;
 }
