@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../../src/api/index.ts';
 import { runSeed } from '../../../src/core/runner/run.ts';
-import { documentOf, loadScenarios } from '../../../src/core/scenario/index.ts';
+import { type Document, documentOf, loadScenarios } from '../../../src/core/scenario/index.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';
-import { ending, passes, rounderTimes } from '../../../src/operations/jobs/shrink/passes.ts';
+import { ending, knownReductions, passes, rounderTimes } from '../../../src/operations/jobs/shrink/passes.ts';
 import { ShrinkSearch } from '../../../src/operations/jobs/shrink/shrink.ts';
 import { registryWith } from '../../../src/protocols/registry-with.ts';
 import type { Failing } from '../../../src/report/results/shrinking.ts';
@@ -12,6 +12,25 @@ it('rounds the time of a fault, but never up to settle, where the fault would en
   const document = { run: { for: '100ms' }, faults: [{ at: '65300us', crash: 'n1' }] };
   const times = [...rounderTimes({ document } as unknown as Failing)].map(({ faults }) => faults);
   expect(times).toEqual([[{ at: '70ms', crash: 'n1' }], [{ at: '65ms', crash: 'n1' }]]);
+});
+
+it.each(['1s', '200ms', '10ms'])('does not round a shortened fault back to its length of %s', (length) => {
+  const reductionsOf = (document: Document) =>
+    passes.flatMap((pass) => [...pass({ document, violation: { kind: 'safety' } } as unknown as Failing)]);
+  const document = { faults: [{ at: '1s', crash: 'n1', for: length }] };
+  expect(reductionsOf(document).flatMap(reductionsOf)).not.toContainEqual(document);
+});
+
+it('ends a run after its violation, even if the failure needs the position of a nemesis entry', () => {
+  const late = { times: 1, pause: 'any', between: ['3s', 'end'] };
+  const needed = { times: 1, crash: 'any', between: ['0s', '900ms'] };
+  const document = { run: { for: '4s', settle: '0s' }, nemesis: [late, needed, late] };
+  const failing = { document, violation: { kind: 'safety', atUs: 950_000 }, result: { faults: [] } };
+  const run = { for: '1s', settle: '0s' };
+  expect([...knownReductions(failing as unknown as Failing)]).toEqual([
+    { run, faults: [], nemesis: [needed] },
+    { run, faults: [], nemesis: [{ ...late, between: ['1s', 'end'] }, needed] },
+  ]);
 });
 
 it('ends the windows of a nemesis with the run, because a later window makes the scenario invalid', () => {

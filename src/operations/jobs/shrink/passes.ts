@@ -4,7 +4,7 @@ import type { Document } from '../../../core/scenario/index.ts';
 import { workloads } from '../../../core/workloads/registry.ts';
 import { keySettingsOf } from '../../../core/workloads/workload.ts';
 import type { Failing } from '../../../report/results/shrinking.ts';
-import { withNemesisBetween } from './nemesis-windows.ts';
+import { withLateEntriesAt, withNemesisBetween } from './nemesis-windows.ts';
 import { durationOf } from './times.ts';
 
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
@@ -116,14 +116,22 @@ export function cutAtViolation({ document, violation, result }: Failing): Docume
   return ending({ ...document, faults }, Math.min(length, soon), Math.max(0, soon - length));
 }
 
+/** Yields the run that ends after its violation: first without its later nemesis entries, and then with them. */
+function* cutsAtViolation(failing: Failing): Generator<Document> {
+  const cut = cutAtViolation(failing);
+  if (cut === null) return;
+  yield cut;
+  const document = withLateEntriesAt(failing.document, durationOf(fieldsOf(cut.run).for)!);
+  yield cutAtViolation({ ...failing, document })!;
+}
+
 /**
  * Removes what the run itself shows to be needless: everything after the violation, and the faults without an effect.
  * These candidates nearly always fail with the same seed.
  */
 export function* knownReductions(failing: Failing): Generator<Document> {
   const { document, result } = failing;
-  const cut = cutAtViolation(failing);
-  if (cut !== null) yield cut;
+  yield* cutsAtViolation(failing);
   const effective = new Set(result.faults.filter(({ noEffect }) => !noEffect).map(({ entry }) => entry));
   const faults = faultsOf(document).filter((_, index) => effective.has(`faults[${index}]`));
   if (faults.length < faultsOf(document).length) yield { ...document, faults };
@@ -135,8 +143,7 @@ export function* earlierEnd(failing: Failing): Generator<Document> {
   const run = fieldsOf(document.run);
   const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
   if (length === null || settle === null) return;
-  const cut = cutAtViolation(failing);
-  if (cut !== null) yield cut;
+  yield* cutsAtViolation(failing);
   for (const part of [0.25, 0.5, 0.75, 0.9]) {
     const shorter = Math.ceil((length * part) / 100_000) * 100_000;
     if (shorter < length) yield ending(document, shorter, settle);
@@ -327,6 +334,8 @@ export function* rounderTimes({ document }: Failing): Generator<Document> {
         const rounded = time === null ? 0 : Math.round(time / step) * step;
         // A fault that starts when the settle phase begins would end immediately.
         if (key === 'at' && rounded >= endUs) continue;
+        // `shorterFaults` would halve this length again, and the two passes would alternate forever.
+        if (key === 'for' && time !== null && rounded >= 2 * time) continue;
         // Times are only ever rounded to a coarser unit, which guarantees that shrinking terminates.
         if (time !== null && rounded > 0 && rounded !== time && time % step !== 0) {
           yield withFault(document, index, { ...fault, [key]: asDuration(rounded) });
