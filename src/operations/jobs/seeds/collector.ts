@@ -34,6 +34,8 @@ export interface CollectorPlan {
   readonly denyWarnings?: boolean;
   /** Creates the store for a scenario's runs. By default, they stay in memory. */
   readonly createStore?: (scenario: Scenario) => RunStore;
+  /** If true, the runs reach only `onRun`. A scenario's result then tells only of lost seeds and of nondeterminism. */
+  readonly skipsTotals?: boolean;
   /** Called with each run in seed order, regardless of the order in which the runs finished. */
   readonly onRun?: (scenario: Scenario, run: RunResult) => void;
   /**
@@ -74,7 +76,8 @@ export class Collector {
   /** Processes the outcome of the next seed. Outcomes must arrive in seed order. */
   take(job: number, { result, divergence }: SeedOutcome): void {
     const { scenario } = this.jobs[job]!;
-    this.sweepOf(job).add(result);
+    const sweep = this.sweepOf(job);
+    if (!this.plan.skipsTotals) sweep.add(result);
     this.plan.onRun?.(scenario, result);
     this.ran[job]! += 1;
     this.seedsRun += 1;
@@ -83,7 +86,7 @@ export class Collector {
     if (divergence !== null) {
       const message = `seed ${result.seed} is not deterministic: it ran differently the second time`;
       const remedy = 'Use only the clock and the random numbers that the simulator provides';
-      this.sweepOf(job).report(diagnosticOf({ kind: 'not-reproducible', message, remedy }));
+      sweep.report(diagnosticOf({ kind: 'not-reproducible', message, remedy }));
     }
   }
 

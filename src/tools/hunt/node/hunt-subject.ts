@@ -15,7 +15,6 @@ import { Corpus } from '../../../operations/store/corpus/corpus.ts';
 import type { RerunPlan } from '../../../operations/store/corpus/rerun-plan.ts';
 import { outputDirOf } from '../../../operations/store/formats/artifact.ts';
 import { runScenarios } from '../../../operations/sweeps/run-scenarios.ts';
-import { discardingStore } from '../../../operations/sweeps/run-spool.ts';
 import { MAX_BATCH, type SeedSource } from '../../../operations/sweeps/seed-source.ts';
 import { type WorkerPool, withPool } from '../../../operations/workers/pool.ts';
 import { Stop, type StopReason } from '../../../operations/workers/stop.ts';
@@ -198,7 +197,7 @@ async function search(subject: Subject, next: number, limits: HuntLimits, plan: 
     source: generatedSeeds(subject, settings),
     record: false,
     checkDeterminism: false,
-    createStore: () => discardingStore,
+    skipsTotals: true,
     onRun: ({ name: scenario }, run) => {
       // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
       // on the number of workers.
@@ -227,8 +226,7 @@ async function search(subject: Subject, next: number, limits: HuntLimits, plan: 
   const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
     each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
   );
-  // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
-  // scenarios against the expectations of the fixed scenario.
+  // The other diagnostics are about a sweep of the fixed scenario, which has not run.
   const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
     ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
   );
