@@ -11,7 +11,10 @@ import { refusedCommands } from './refused-commands.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 import { uniqueIds } from './unique-ids.ts';
 
-/** The protocol-independent safety properties, which workloads and protocol files refer to by name. */
+/**
+ * The protocol-independent safety properties, which workloads and protocol files refer to by name. None may keep a
+ * message, because its receiver may modify it.
+ */
 export const genericProperties: readonly PropertyDefinition[] = builtIn([
   linearizable,
   orderedSequentialConsistency,

@@ -11,7 +11,7 @@ import { someDecided } from './some-decided.ts';
 import { strongCompleteness } from './strong-completeness.ts';
 import { transactionsDecided } from './transactions-decided.ts';
 
-/** The protocol-independent liveness properties, in display order. */
+/** The protocol-independent liveness properties, in display order. None may keep a message, which its receiver may modify. */
 export const livenessProperties: readonly LivenessProperty[] = builtIn([
   progress,
   oneLeader,

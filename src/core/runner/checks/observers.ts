@@ -68,7 +68,8 @@ export interface Observers {
   readonly listeners: readonly Listener[];
   readonly watchers: readonly FaultWatcher[];
   /**
-   * True if a listener may read a message after its delivery. The metrics that are common to all protocols never do so.
+   * True if a listener may read a message after its delivery. The metrics and properties that are common to all
+   * protocols never do so.
    */
   readonly mayKeepMessages: boolean;
 }
@@ -238,8 +239,10 @@ function watchersInOrder({ scenario }: Context, parts: Parts): readonly FaultWat
 
 function mayKeepMessages({ protocol }: Scenario, { trace, checker, liveness }: Parts): boolean {
   if (trace !== null || protocol.metrics !== undefined) return true;
-  const ofSafety = checker.properties.flatMap(({ listener, shared }) => [listener, ...shared]);
-  return [...ofSafety, ...liveness.listeners].some(({ onSend, onDeliver, onDrop }) => onSend ?? onDeliver ?? onDrop);
+  const ofSafety = checker.properties
+    .filter(({ definition }) => !genericProperties.includes(definition))
+    .flatMap(({ listener, shared }) => [listener, ...shared]);
+  return [...ofSafety, ...liveness.ofProtocol].some(({ onSend, onDeliver, onDrop }) => onSend ?? onDeliver ?? onDrop);
 }
 
 /** Whether a fault may turn out to have no effect. A program may also exit before a fault can stop it. */

@@ -11,6 +11,7 @@ export function entering(role: string): string {
 
 /** Holds a safety property during one run, and records which parts of its context the property has used. */
 export class RunningProperty {
+  readonly definition: PropertyDefinition;
   readonly name: string;
   listener: Listener = {};
   /** Null for a built-in property. */
@@ -26,6 +27,7 @@ export class RunningProperty {
   private readonly leaderRole: string | null;
 
   constructor(property: PropertyDefinition, leaderRole: string | null) {
+    this.definition = property;
     this.name = property.name;
     this.subject = property.subject;
     this.whyUnfailable = property.whyUnfailable ?? null;

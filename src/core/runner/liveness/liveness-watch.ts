@@ -30,6 +30,8 @@ import { Waivers } from './waivers.ts';
 export class LivenessWatch implements FaultWatcher {
   /** The monitors and the listeners that they depend on. */
   readonly listeners: readonly Listener[];
+  /** The monitors of the properties that the protocol defines itself. */
+  readonly ofProtocol: readonly Listener[];
   readonly waivers: Waivers;
   readonly checks: Checks;
   readonly deadlines: OpenDeadlines;
@@ -50,7 +52,7 @@ export class LivenessWatch implements FaultWatcher {
     this.scenario = scenario;
     this.checker = checker;
     this.waivers = new Waivers(scenario, world);
-    const { checks, listeners } = monitorsOf(world, remaining, scenario, this.waivers, checker);
+    const { checks, listeners, ofProtocol } = monitorsOf(world, remaining, scenario, this.waivers, checker);
     this.checks = new Checks(checks, world, checker);
     this.recentFaults = new RecentFaults(world, scenario);
     const { ledger } = checker;
@@ -61,6 +63,7 @@ export class LivenessWatch implements FaultWatcher {
     this.extra = new ExtraWindows(this.checks, world);
     const own: Listener = { onCrash: () => this.ended.checkBeforeRestart(), onEnd: () => this.runEnds(remaining) };
     this.listeners = [...listeners, this.recentFaults, own];
+    this.ofProtocol = ofProtocol;
   }
 
   get facts(): readonly SeedFact[] {

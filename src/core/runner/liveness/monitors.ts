@@ -2,7 +2,7 @@ import { rethrowIfInternal } from '../../base/assert.ts';
 import type { LivenessMonitor } from '../../checkers/liveness/monitor.ts';
 import { Progress } from '../../checkers/liveness/progress.ts';
 import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.ts';
-import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { findLiveness, livenessProperties } from '../../checkers/liveness/registry.ts';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.ts';
 import { isBuiltIn } from '../../checkers/property.ts';
 import { losesForGood, losesMessages } from '../../scenario/loses-messages.ts';
@@ -27,6 +27,8 @@ export interface Monitors {
   readonly checks: readonly Check[];
   /** The monitors and the listeners that they depend on. */
   readonly listeners: readonly Listener[];
+  /** The monitors of the properties that the protocol defines itself. */
+  readonly ofProtocol: readonly Listener[];
 }
 
 /** Creates the monitors that decide whether a liveness property holds in a window. */
@@ -84,7 +86,10 @@ export function monitorsOf(
     isBuiltIn(property) ? monitor : withoutCallback(monitor, 'onLate'),
   );
   const ofLostServers = asksLostServers ? [requestsToLostServers(remaining, leaderRole, checks)] : [];
-  return { checks, listeners: [...logs, ...listening, ...ofLostServers] };
+  const ofProtocol = checks
+    .filter(({ property }) => !livenessProperties.includes(property))
+    .map(({ monitor }) => monitor);
+  return { checks, listeners: [...logs, ...listening, ...ofLostServers], ofProtocol };
 }
 
 /**
