@@ -6,6 +6,21 @@ import { resolveGroups, type TargetContext } from './targets.ts';
 /** A directed pair of nodes. */
 export type Pair = readonly [from: NodeId, to: NodeId];
 
+/** More than the number of nodes and clients in any scenario. */
+const MOST_NODES = 2 ** 20;
+
+/** Returns a number that identifies a directed link. */
+export function linkKey(from: NodeId, to: NodeId): number {
+  return from * MOST_NODES + to;
+}
+
+/** The links from one set of nodes to another, excluding links from a node to itself. */
+export function linksFrom(senders: readonly NodeId[], receivers: readonly NodeId[]): readonly Pair[] {
+  const links: Pair[] = [];
+  for (const from of senders) for (const to of receivers) if (from !== to) links.push([from, to]);
+  return links;
+}
+
 interface Shape {
   readonly about: string;
   /** The links to cut. `shuffled` lists the members in random order. */
@@ -66,11 +81,7 @@ export function cutBy(context: TargetContext, groups: Groups): readonly Pair[] {
 
 /** All links between nodes of different groups, in both directions. */
 function between(groups: readonly (readonly NodeId[])[]): readonly Pair[] {
-  return groups.flatMap((group, index) =>
-    groups
-      .filter((_, other) => other !== index)
-      .flatMap((other) => group.flatMap((a) => other.filter((b) => b !== a).map((b): Pair => [a, b]))),
-  );
+  return groups.flatMap((group, index) => groups.toSpliced(index, 1).flatMap((other) => linksFrom(group, other)));
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { NodeId } from '../sim/message.ts';
 import type { FaultSubject, Target } from './fault.ts';
-import { cutBy, type Pair } from './groups.ts';
+import { cutBy, linksFrom, type Pair } from './groups.ts';
 import { nodeNamed, resolveTarget, type TargetContext } from './targets.ts';
 
 /** The nodes and directed links that a fault affects. */
@@ -31,16 +31,18 @@ export function hitBy(context: TargetContext, subject: FaultSubject): Hit | null
 
 /** Returns the given links together with their endpoint nodes. */
 function touching(cut: readonly Pair[]): Hit | null {
-  return cut.length === 0 ? null : { nodes: [...new Set(cut.flat())].sort((a, b) => a - b), cut };
+  if (cut.length === 0) return null;
+  const nodes = new Set<NodeId>();
+  for (const [from, to] of cut) nodes.add(from).add(to);
+  return { nodes: [...nodes].sort((a, b) => a - b), cut };
 }
 
-/** The links from one set of nodes to another, excluding links from a node to itself. */
 function linksBetween(context: TargetContext, { from, to }: Extract<FaultSubject, { kind: 'link' }>): readonly Pair[] {
   const fromIsDrawnLast = from.kind === 'any' && to.kind !== 'any';
   const ends = drawEnds(context, fromIsDrawnLast ? [to, from] : [from, to]);
   if (ends === null) return [];
   const [senders, receivers] = fromIsDrawnLast ? [ends[1], ends[0]] : ends;
-  return senders.flatMap((a) => receivers.filter((b) => b !== a).map((b): Pair => [a, b]));
+  return linksFrom(senders, receivers);
 }
 
 type Ends = readonly NodeId[];

@@ -2,6 +2,7 @@ import type { NodeId } from '../sim/message.ts';
 import type { World } from '../sim/world.ts';
 import type { Episode } from './episode.ts';
 import type { FaultEntry, NemesisEntry } from './fault.ts';
+import { linkKey } from './groups.ts';
 import { faultOf } from './traits.ts';
 
 /**
@@ -16,15 +17,17 @@ export function leavesMajority(
   quorum = Math.floor(members.length / 2) + 1,
 ): boolean {
   const { entry, cut } = strike;
-  const down = new Set([...running, strike].filter((one) => mayDisable(one.entry)).flatMap(({ nodes }) => nodes));
-  const cutPairs = new Set(faultOf(entry).cutsLinks === true ? cut.map(([from, to]) => `${from} ${to}`) : []);
+  const disabling = [...running, strike].filter((one) => mayDisable(one.entry));
+  const isDown = (node: NodeId) => disabling.some(({ nodes }) => nodes.includes(node));
+  const cutPairs = new Set(faultOf(entry).cutsLinks === true ? cut.map(([from, to]) => linkKey(from, to)) : []);
   const staysUp = (node: NodeId) => world.isUp(node) && world.isStopping?.(node) !== true;
-  const up = members.filter((node) => staysUp(node) && !world.hasLied(node) && !down.has(node));
-  const isCut = (a: NodeId, b: NodeId) => world.isBlocked(a, b) || cutPairs.has(`${a} ${b}`);
+  const up = members.filter((node) => staysUp(node) && !world.hasLied(node) && !isDown(node));
+  if (up.length < quorum) return false;
+  const isCut = (a: NodeId, b: NodeId) => world.isBlocked(a, b) || cutPairs.has(linkKey(a, b));
   const sees = (a: NodeId, b: NodeId) => !isCut(a, b) && !isCut(b, a);
   return up.some((node) => {
     const around = up.filter((other) => other === node || sees(node, other));
-    return around.length >= quorum && around.every((a) => around.every((b) => a === b || sees(a, b)));
+    return around.length >= quorum && around.every((a) => around.every((b) => a >= b || sees(a, b)));
   });
 }
 

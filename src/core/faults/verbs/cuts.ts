@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/message.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { defineFault } from '../definition.ts';
 import type { FaultEntry, Target } from '../fault.ts';
-import { basicShapes, type Pair } from '../groups.ts';
+import { basicShapes, linkKey, type Pair } from '../groups.ts';
 import { type Hit, hitBy } from '../hit.ts';
 import { allNodes, regionsOf, resolveTarget, type TargetContext } from '../targets.ts';
 
@@ -117,7 +117,7 @@ function cutAround(inside: readonly NodeId[], everybody: readonly NodeId[]): rea
 }
 
 function withoutCopies(pairs: readonly Pair[]): readonly Pair[] {
-  return [...new Map(pairs.map((pair) => [`${pair[0]} ${pair[1]}`, pair])).values()];
+  return [...new Map(pairs.map((pair) => [linkKey(...pair), pair])).values()];
 }
 
 /** Isolates each of the nodes individually, in both directions. */
