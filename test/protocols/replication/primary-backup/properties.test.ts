@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { PropertyDefinition } from '../../../../src/core/checkers/property.ts';
 import { counter } from '../../../../src/core/models/counter.ts';
 import type { Entry } from '../../../../src/protocols/replication/primary-backup/messages.ts';
@@ -128,6 +128,49 @@ describe('promote-only-current', () => {
     const run = new Replicas(promoteOnlyCurrent).primary(0, 1).acknowledged(1).backup(1, 2);
     expect(run).toMatchObject({ messages: [], hasCompared: false });
     expect(run.when(10).primary(1, 3)).toMatchObject({ evidence: [['c1 at 0', 'n2 at 10']], hasCompared: true });
+  });
+
+  it('reads the log a constant number of times for each update, however many promotions there are', () => {
+    const readsFor = (promotions: number) => {
+      const run = new Replicas(promoteOnlyCurrent);
+      const read = vi.spyOn(run.world.diskOf(id(0)).log('log'), 'at');
+      for (let view = 1; view <= promotions; view += 1) {
+        run.holds(0, view).acknowledged(view).world.sync(0);
+        run.tell('onCrash', id(0), { lostWrites: 0 }).primary(0, view);
+      }
+      return read.mock.calls.length;
+    };
+    expect(readsFor(200)).toBe(10 * readsFor(20));
+  });
+
+  it.each<[string, (run: Replicas) => unknown]>([
+    ['a crash', (run) => run.world.diskOf(id(0)).crash()],
+    [
+      'a truncation',
+      (run) => {
+        run.world.sync(0);
+        run.primary(0, 1).world.diskOf(id(0)).log('log').truncate(1);
+        run.tell('onTruncate', id(0), 'log', 1);
+      },
+    ],
+    [
+      'the restoration of a backup',
+      (run) => {
+        run.world.sync(0);
+        run.primary(0, 1).world.diskOf(id(0)).exchange('backup');
+        run.tell('onFaultEffect', 'backup-restored');
+      },
+    ],
+  ])('notices that %s removed an update since an earlier promotion, and that it has returned', (_, remove) => {
+    const promoted = (...later: readonly number[]) => {
+      const run = new Replicas(promoteOnlyCurrent).holds(0, 1).acknowledged(1);
+      run.world.sync(0);
+      run.world.diskOf(id(0)).backUp();
+      remove(run.holds(0, 2).acknowledged(2).primary(0, 1));
+      return run.holds(0, ...later).primary(0, 2);
+    };
+    expect(promoted(3).messages).toEqual([expect.stringContaining('without command 2 of session 7')]);
+    expect(promoted(3, 2).messages).toEqual([]);
   });
 
   it('counts a late response only if it reports success', () => {

@@ -1,8 +1,9 @@
 import type { Moment, PropertyContext } from '../../../../core/checkers/property.ts';
-import type { LateResponse, Listener } from '../../../../core/sim/listening/listener.ts';
+import type { FaultEffect, LateResponse, Listener } from '../../../../core/sim/listening/listener.ts';
 import type { Observations } from '../../../../core/sim/listening/observation.ts';
 import type { NodeId } from '../../../../core/sim/message.ts';
 import type { Entry } from '../messages.ts';
+import { LogSearch } from './log-search.ts';
 
 interface Command {
   readonly session: number;
@@ -17,6 +18,7 @@ export abstract class AcknowledgedUpdates implements Listener {
   /** The operation in progress in each session. */
   private readonly open = new Map<number, string>();
   private readonly acknowledged: Command[] = [];
+  private readonly searches = new Map<NodeId, LogSearch>();
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -37,18 +39,19 @@ export abstract class AcknowledgedUpdates implements Listener {
     this.acknowledged.push({ session: process, sequence, acknowledgement });
   }
 
+  onTruncate(node: NodeId, name: string, length: number): void {
+    if (name === 'log') this.searches.get(node)?.forgetAfter(length);
+  }
+
+  onFaultEffect(effect: FaultEffect): void {
+    if (effect === 'disk-emptied' || effect === 'backup-restored') this.searches.clear();
+  }
+
   /** Returns the number of acknowledged updates that are missing from a replica's log, and the first such update. */
   protected missingOn(node: NodeId): { readonly first: Command; readonly count: number } | null {
     if (this.acknowledged.length > 0) this.context.compared?.();
     const log = this.context.world.diskOf(node).log<Entry>('log');
-    const held = new Map<number, boolean[]>();
-    for (let index = log.firstIndex; index <= log.length; index += 1) {
-      const { session, sequence } = log.at(index)!.command;
-      const sequences = held.get(session) ?? [];
-      if (sequences.length === 0) held.set(session, sequences);
-      sequences[sequence] = true;
-    }
-    const missing = this.acknowledged.filter(({ session, sequence }) => !held.get(session)?.[sequence]);
+    const missing = this.searches.getOrInsertComputed(node, () => new LogSearch(log)).missingAmong(this.acknowledged);
     return missing.length === 0 ? null : { first: missing[0]!, count: missing.length };
   }
 }
