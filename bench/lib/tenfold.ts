@@ -3,11 +3,13 @@
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { ProtocolDefinition } from '../../src/core/protocol/definition.ts';
+import { protocols } from '../../src/protocols/registry.ts';
 import { costOf } from './command.ts';
 import { printTable, type Row } from './table.ts';
 
 const SPLITBRAIN = resolve('bin/splitbrain.js');
-const MOST_GROWTH = 15;
+const MOST_GROWTH = 13;
 /** A smaller difference from the start-up is noise, and would make the ratio meaningless. */
 const LEAST_MS = 100;
 
@@ -19,7 +21,7 @@ interface Job {
 interface Case {
   readonly name: string;
   readonly size: number;
-  readonly exitCode: number;
+  readonly exitCodes: readonly number[];
   readonly job: (size: number) => Job;
 }
 
@@ -61,55 +63,64 @@ function ring(failingRound: number): Job {
   return { ...run(fields, { 'ring.mjs': protocol }), args: ['shrink', 's.yaml'] };
 }
 
+/** A server without snapshots applies its whole log after each restart, so its own work grows faster than the duration. */
+function underNemesis({ name, workloads }: ProtocolDefinition): Case {
+  const clients = workloads.length > 0 ? 'clients: { rate: 10/s }\n' : '';
+  return {
+    name: `seconds of ${name} under a nemesis`,
+    size: 100,
+    // A short run may be inconclusive, because not every fault fires.
+    exitCodes: [0, 3],
+    job: (size) => run(`protocol: ${name}\n${clients}nemesis: default\nrun: { for: ${size}s, settle: 5s, seeds: 1 }`),
+  };
+}
+
 const LINK_FAULTS = 'nemesis: [{ every: 1s, link: { from: all, to: all }, delay: 100us }]';
 
 const CASES: readonly Case[] = [
-  { name: 'operations in a witness', size: 2000, exitCode: 0, job: history },
-  { name: 'rounds before a violation, shrunk', size: 30, exitCode: 0, job: ring },
+  { name: 'operations in a witness', size: 2000, exitCodes: [0], job: history },
+  { name: 'rounds before a violation, shrunk', size: 30, exitCodes: [0], job: ring },
   {
     name: 'characters of a word in an exception',
     size: 47_000,
-    exitCode: 1,
+    exitCodes: [1],
     job: (size) => throwing('x'.repeat(size)),
   },
-  { name: 'blank lines in an exception', size: 4000, exitCode: 1, job: (size) => throwing(`a${'\n'.repeat(size)}b`) },
+  {
+    name: 'blank lines in an exception',
+    size: 4000,
+    exitCodes: [1],
+    job: (size) => throwing(`a${'\n'.repeat(size)}b`),
+  },
   {
     name: 'characters of a word in `about`',
     size: 2400,
-    exitCode: 0,
+    exitCodes: [0],
     job: (size) => run(`about: ${'x'.repeat(size)}\nprotocol: raft\nrun: { for: 1s, seeds: 1 }`),
   },
   {
     name: 'faults of a nemesis that is refused',
     size: 100_000_000,
-    exitCode: 2,
+    exitCodes: [2],
     job: (size) => run(`protocol: raft\nnemesis: [{ times: ${2_000_000 + size}, pause: any, for: 1ms }]`),
   },
   {
     name: 'seconds of overlapping link faults',
     size: 100,
-    exitCode: 0,
+    exitCodes: [0],
     job: (size) =>
       run(`protocol: raft\nnodes: 3\nclients: { rate: 2/s }\n${LINK_FAULTS}\nrun: { for: ${size}s, seeds: 1 }`),
   },
-  {
-    // Every restart applies the whole log again, so the simulated work itself grows faster than the duration.
-    name: 'seconds of primary-backup with state transfers',
-    size: 250,
-    exitCode: 0,
-    job: (size) =>
-      run(
-        `protocol: primary-backup\nnodes: 3\nclients: { rate: 10/s }\nnemesis: default\nrun: { for: ${size}s, settle: 1s, seeds: 1 }`,
-      ),
-  },
+  ...protocols.map(underNemesis),
 ];
 
-async function cpuMsOf({ name, job, exitCode }: Case, size: number): Promise<number> {
+async function cpuMsOf({ name, job, exitCodes }: Case, size: number): Promise<number> {
   const { args, files } = job(size);
   using directory = mkdtempDisposableSync(join(tmpdir(), 'splitbrain-growth-'));
   for (const [file, text] of Object.entries(files)) writeFileSync(join(directory.path, file), text);
   const cost = await costOf([SPLITBRAIN, ...args], directory.path);
-  if (cost.exitCode !== exitCode) throw new Error(`${size} ${name}: exit code ${cost.exitCode}, not ${exitCode}`);
+  if (!exitCodes.some((code) => code === cost.exitCode))
+    throw new Error(`${size} ${name}: exit code ${cost.exitCode}, not ${exitCodes.join(' or ')}`);
   return cost.ms;
 }
 
