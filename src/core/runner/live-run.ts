@@ -64,10 +64,11 @@ export class LiveRun implements ObservedRun {
     this.runawayGuard = new RunawayGuard(scenario.nodes.length);
   }
 
-  /** Whether the option `stopAtViolation` has ended the run. */
+  /** Whether the option `stopAtViolation` or `stopsAfter` has ended the run. */
   get hasStoppedAtViolation(): boolean {
-    if (!this.options.stopAtViolation) return false;
+    const { stopAtViolation, stopsAfter } = this.options;
     const { violations, ledger } = this.observers.checker;
+    if (!stopAtViolation) return stopsAfter !== undefined && violations.some(stopsAfter);
     const hasMissedLimit = ledger.overdue.length > 0 && ledger.overdue.length > ledger.guesses.length;
     return hasMissedLimit || violations.some((each) => !isKnown(each, this.scenario.expect));
   }

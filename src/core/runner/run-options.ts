@@ -1,6 +1,7 @@
 import type { Listener } from '../sim/listening/listener.ts';
 import type { SimulationPlan } from '../sim/simulation-plan.ts';
 import type { World } from '../sim/world.ts';
+import type { RecordedViolation } from './checks/check-log.ts';
 import type { TraceWindow } from './recording/trace-recorder.ts';
 
 export interface RunOptions {
@@ -15,6 +16,8 @@ export interface RunOptions {
   readonly record?: boolean | TraceWindow;
   /** Ends the run, including its measurements, at the first violation that `expect.known` does not list. */
   readonly stopAtViolation?: boolean;
+  /** @internal Ends the run soon after a violation for which this returns true. Other violations do not end it. */
+  readonly stopsAfter?: ((violation: RecordedViolation) => boolean) | undefined;
   /** @internal Saves time if only the verdict is needed: the result has no metrics and no outages. */
   readonly withoutMetrics?: boolean;
   /** @internal The number of steps after which the search for a linearization is inconclusive. */

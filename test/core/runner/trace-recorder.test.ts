@@ -20,6 +20,16 @@ describe('a trace recorded up to a violation', () => {
     expect(recorded(1000, 10)).toEqual(recorded(1000, null));
   });
 
+  it('keeps the leadership changes after the violation of a long run', () => {
+    const world = new FakeWorld();
+    const recorder = new TraceRecorder(world, [], { untilUs: 0 });
+    world.time = 1;
+    for (let row = 0; row <= MAX_TRACE_ROWS; row += 1) recorder.onTimeout(id(0), 'Beat');
+    expect(recorder.length).toBe(0);
+    recorder.onObservation(id(0), { kind: 'role', role: 'leader', epoch: 1 });
+    expect(recorder.rows).toMatchObject([{ kind: 'role' }]);
+  });
+
   it('keeps the recent events and the leadership changes of a long run', () => {
     const moment = 2 * MAX_NARRATED_ROWS;
     const rows = recorded(2 * MAX_TRACE_ROWS, moment);

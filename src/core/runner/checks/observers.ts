@@ -7,8 +7,10 @@ import { faultOf } from '../../faults/traits.ts';
 import { type WorldMark, WorldMarks } from '../../faults/world-marks.ts';
 import type { MetricsContext } from '../../metrics/metric.ts';
 import { decidesOnce } from '../../metrics/protocol/ballots.ts';
+import { isBuiltIn } from '../../models/origin.ts';
 import { capabilitiesOf } from '../../plugin/capabilities-of.ts';
 import type { WireDecoder } from '../../plugin/wire-decoder.ts';
+import { hasBuiltInNodes } from '../../protocol/built-in.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Listener } from '../../sim/listening/listener.ts';
 import { ReplicatedLogs } from '../../sim/replicated-logs.ts';
@@ -165,11 +167,14 @@ function measuresOf(
 
 function traceOf({ scenario, world, record, simulation, strict, createDecoder }: Context): TraceRecorder | null {
   const { protocol, clients, options } = scenario;
-  const bodyOf = protocol.clientBodies?.(options, clients.workload?.model ?? null);
+  const model = clients.workload?.model ?? null;
+  const bodyOf = protocol.clientBodies?.(options, model);
   if (record === false) return null;
   const window = typeof record === 'object' ? record : null;
   const isTimerOverdue = () => isOverdue(simulation().current, simulation().core.queue);
-  return new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf, createDecoder(), isTimerOverdue);
+  const isBuiltInCode = hasBuiltInNodes(protocol) && (model === null || isBuiltIn(model));
+  const protection = strict ? 'strict' : isBuiltInCode ? 'built-in' : 'none';
+  return new TraceRecorder(world, protocol.nodeFields, window, protection, bodyOf, createDecoder(), isTimerOverdue);
 }
 
 /** Creates the observers whose findings explain or qualify a result. */

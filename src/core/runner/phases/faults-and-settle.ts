@@ -14,7 +14,7 @@ export function* runFaultsAndSettle(run: LiveRun): Interruptible<void> {
 
 /** Executes some events. Returns false if the run has ended. */
 function takeTurn(run: LiveRun, events: number): boolean {
-  if (!run.options.stopAtViolation) return run.advance(events);
+  if (!run.options.stopAtViolation) return run.advance(events) && !run.hasStoppedAtViolation;
   for (let done = 0; done < events; done += 1) {
     if (run.hasStoppedAtViolation || !run.advance(1)) return false;
   }

@@ -54,6 +54,12 @@ export interface TraceWindow {
   readonly untilUs: Microseconds;
 }
 
+/**
+ * What keeps a message or a written value from changing after it is recorded: the run freezes it, or all code that has
+ * it comes with splitbrain.
+ */
+type Protection = 'none' | 'strict' | 'built-in';
+
 type Row = { -readonly [K in keyof TraceRow]: TraceRow[K] };
 
 /**
@@ -91,8 +97,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private shown: readonly TraceRow[] = this.kept;
   /** Message IDs by receiver. */
   private readonly numbers = new Map<NodeId, MessageNumbers>();
-  /** Whether messages and writes are frozen before listeners see them. */
-  private readonly isStrict: boolean;
+  private readonly protection: Protection;
   private readonly isTimerOverdue: (() => boolean) | undefined;
   private sent = 0;
   private readonly decoder: WireDecoder | undefined;
@@ -109,7 +114,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     world: World,
     nodeFields: readonly string[],
     window: TraceWindow | null = null,
-    isStrict = false,
+    protection: Protection = 'none',
     bodyOf?: (message: Message) => object | undefined,
     decoder?: WireDecoder,
     isTimerOverdue?: () => boolean,
@@ -117,7 +122,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.isTimerOverdue = isTimerOverdue;
     this.bodyOf = bodyOf;
     this.decoder = decoder;
-    this.isStrict = isStrict;
+    this.protection = protection;
     this.window = window;
     this.fullAt = window === null ? Number.POSITIVE_INFINITY : MAX_TRACE_ROWS;
     this.world = world;
@@ -129,14 +134,15 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   get rows(): readonly TraceRow[] {
-    if (this.isCut) this.forget(this.window!);
     if (this.named > 0 && this.named === this.kept.length) return this.shown;
+    if (this.isCut) this.forget(this.window!);
     for (; this.named < this.kept.length; this.named += 1) {
       const kept = this.kept[this.named]!;
       const row = kept instanceof Reported ? this.toRow(kept) : kept;
       for (const field of LARGE) {
         const value = row[field];
-        if (typeof value === 'object' && Object.isFrozen(value)) row[field] = this.names.within(value);
+        if (typeof value !== 'object') continue;
+        if (this.protection === 'built-in' || Object.isFrozen(value)) row[field] = this.names.within(value);
       }
       this.kept[this.named] = row;
     }
@@ -144,7 +150,13 @@ export class TraceRecorder implements Listener, FaultWatcher {
     return this.shown;
   }
 
+  /** Whether a discardable row would only be discarded again. */
+  private get isPastWindow(): boolean {
+    return this.isCut && this.world.now() > this.window!.untilUs;
+  }
+
   private keepRow(row: Row): void {
+    if (this.isPastWindow && !ALWAYS_KEPT.has(row.kind)) return;
     this.kept.push(row);
     if (this.kept.length >= this.fullAt) this.forget(this.window!);
   }
@@ -163,9 +175,9 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.names.forget();
   }
 
-  /** Copies mutable data now. Frozen data is converted only when the trace is read. */
+  /** Copies data now if it may change. Other data is converted only when the trace is read. */
   private keep(value: unknown): unknown {
-    return this.isStrict || Object.isFrozen(value) ? value : this.names.within(value);
+    return this.protection !== 'none' || Object.isFrozen(value) ? value : this.names.within(value);
   }
 
   onObservation(node: NodeId, observation: Observation): void {
@@ -206,7 +218,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
       known = new MessageNumbers();
       this.numbers.set(to, known);
     }
-    known.add(message, this.sent);
+    if (!this.isPastWindow) known.add(message, this.sent);
     const row = this.messageRow('send', from, from, to, message, this.sent);
     const { altered } = this;
     this.altered = null;

@@ -30,6 +30,8 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   }
   const again = yield* runSeedInterruptibly(scenario, first.seed, {
     strict,
+    // A metric matters only if it has thrown the exception.
+    withoutMetrics: first.violation.property !== 'exception',
     record: { untilUs: first.violation.atUs },
     // The first run has shown that the stall lasts, and the explanation needs only its beginning.
     horizonAtUs: first.violation.kind === 'liveness' ? first.violation.atUs : undefined,

@@ -15,7 +15,7 @@ import { entryAt } from '../../../report/faults-in-words.ts';
 import type { Decisive, Failing, NeededFault, Needs } from '../../../report/results/shrinking.ts';
 import { DISTURBANCES, faultsOf } from './passes.ts';
 import { pinned } from './pin.ts';
-import { Trial } from './trial.ts';
+import { Trial, type TrialPlan } from './trial.ts';
 
 /**
  * The search takes place while a report is being generated, so both its number of runs and its total number of events
@@ -23,6 +23,8 @@ import { Trial } from './trial.ts';
  */
 const RUNS_AT_MOST = 20;
 const EVENTS_AT_MOST = 2_000_000;
+/** One run has the whole schedule of faults, and one has none. */
+const RUNS_BEFORE_BISECTION = 2;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -62,15 +64,28 @@ export function* findDependence(
   if (wanted === undefined) return UNKNOWN;
   if (result.faults.length === 0 && networkFaultsOf(document).length === 0) return UNKNOWN;
   const runsAtMost = Math.min(RUNS_AT_MOST, Math.floor(EVENTS_AT_MOST / Math.max(1, result.events)));
-  const trial: Trial = new Trial({
+  const plan: TrialPlan = {
     ...{ wanted, strict, registry, file: scenario.file },
     maxRuns: runsAtMost,
     // The whole horizon would make every failing attempt many times as costly as the run.
     horizonAtUs: wanted.kind === 'liveness' ? wanted.atUs + timeLimitsOf(scenario).giveUpUs : undefined,
-  });
+  };
   const trace = record?.trace ?? [];
-  const scripted = yield* trial.attempt(pinned(document, result, trace, scenario), [seed]);
+  const schedule = pinned(document, result, trace, scenario);
+  if (!(yield* mayConclude(plan, schedule, seed, runsAtMost))) return UNKNOWN;
+  const trial = new Trial(plan);
+  const scripted = yield* trial.attempt(schedule, [seed]);
   return scripted === null ? UNKNOWN : yield* dependenceOf(scripted, trial, { scenario, result, trace });
+}
+
+/**
+ * Returns false if the search would use up its runs without a result, as it does for most long runs. With too few runs
+ * for the bisection, it can only find that the failure needs none of the faults.
+ */
+function* mayConclude(plan: TrialPlan, schedule: Document, seed: number, runs: number): Interruptible<boolean> {
+  const { length } = faultsOf(schedule);
+  if (length === 0 || runs > RUNS_BEFORE_BISECTION + Math.floor(Math.log2(length))) return true;
+  return runs >= RUNS_BEFORE_BISECTION && (yield* new Trial(plan).reproduces({ ...schedule, faults: [] }, seed));
 }
 
 /** @param scripted the original run with its faults as a fixed schedule */
@@ -89,7 +104,7 @@ export function* dependenceOf(
   }
   const { document, seed } = scripted;
   const withoutLast = { ...document, faults: faultsOf(document).toSpliced(count - 1, 1) };
-  const hasAlternative = (yield* trial.attempt(withoutLast, [seed])) !== null;
+  const hasAlternative = yield* trial.reproduces(withoutLast, seed);
   const decisive = trial.hasPassed(withoutLast, seed) ? episodeAt(scripted, count - 1, trace) : null;
   const needs = yield* neededAmongFirst(scripted, count, trial, trace);
   const faults = needs.faults.map((fault) => withDrift(fault, result, scenario));
@@ -99,7 +114,7 @@ export function* dependenceOf(
 /** Bisects the timeline for the number of faults that make the run fail. Returns null if the runs are used up. */
 function* shortestFailingPrefix({ document, seed }: Failing, trial: Trial): Interruptible<number | null> {
   const faults = faultsOf(document);
-  const failsWith = (count: number) => trial.attempt({ ...document, faults: faults.slice(0, count) }, [seed]);
+  const failsWith = (count: number) => trial.reproduces({ ...document, faults: faults.slice(0, count) }, seed);
   if (faults.length === 0 || (yield* failsWith(0))) return 0;
   let passing = 0;
   let enough = faults.length;
@@ -131,7 +146,7 @@ function* neededAmongFirst(
   const lastRun = trial.runs + RUNS_AT_MOST;
   for (let group = open.shift(); group !== undefined && trial.runs < lastRun; group = open.shift()) {
     const others = kept.filter((index) => !group.includes(index));
-    if (yield* trial.attempt(withOnly(others), [seed])) kept = others;
+    if (yield* trial.reproduces(withOnly(others), seed)) kept = others;
     else if (trial.outcomeOf(withOnly(others), seed) === undefined && trial.isOver) break;
     else if (group.length > 1) open.unshift(group.slice(0, group.length >> 1), group.slice(group.length >> 1));
     else if (trial.outcomeOf(withOnly(others), seed) !== undefined) needed.push(group[0]!);
@@ -154,13 +169,13 @@ function* neededFromNetwork({ document, seed }: Failing, trial: Trial): Interrup
   for (const name of networkFaultsOf(document)) {
     const { [name]: size, ...others } = network;
     const calmer = { ...document, network: others, faults: [] };
-    if (yield* trial.attempt(calmer, [seed])) network = others;
+    if (yield* trial.reproduces(calmer, seed)) network = others;
     else if (trial.outcomeOf(calmer, seed) === undefined) isComplete = false;
     else {
       needed.push(`${name}: ${valueInWords(size)}`);
       const { [name]: _removed, ...allOthers } = document.network as Fields;
       const withoutIt = { ...document, network: allOthers, faults: faultsOf(document) };
-      hasAlternative ||= (yield* trial.attempt(withoutIt, [seed])) !== null;
+      hasAlternative ||= yield* trial.reproduces(withoutIt, seed);
     }
   }
   return { faults: [], network: needed, isComplete, ...(hasAlternative && { hasAlternative }) };

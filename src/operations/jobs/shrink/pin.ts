@@ -27,12 +27,13 @@ export function pinned(
   const cuts = new Map(
     trace.filter(({ kind, phase }) => kind === 'fault' && phase === 'start').map((row) => [row.fault, row.cut]),
   );
+  const sources = new Map<string, Fields>();
   const written = new Set<string>();
   // Network settings chosen by the nemesis are not listed, because the same seed chooses them again.
   // The steps likewise repeat their own faults.
   const struck = faults.filter(({ entry }) => /^(faults|nemesis)\[/.test(entry));
   const entries = struck.flatMap((episode): readonly Fields[] => {
-    const entry = entryAt(document, episode, scenario);
+    const entry = sources.getOrInsertComputed(episode.entry, () => entryAt(document, episode, scenario));
     if (entry.when !== undefined && episode.match === undefined) {
       const again = written.has(episode.entry);
       written.add(episode.entry);

@@ -1,6 +1,9 @@
+import type { RecordedViolation } from '../../../core/runner/checks/check-log.ts';
+import { isExpected } from '../../../core/runner/checks/findings.ts';
 import { LiveRun } from '../../../core/runner/live-run.ts';
 import { resultOfRun } from '../../../core/runner/phases/result-of-run.ts';
 import { execute } from '../../../core/runner/run.ts';
+import type { RunOptions } from '../../../core/runner/run-options.ts';
 import type { Extent } from '../../../core/runner/run-result.ts';
 import type { RunViolation, Verdict } from '../../../core/runner/scenario-result.ts';
 import type { Interruptible } from '../../../core/runner/turns.ts';
@@ -70,8 +73,23 @@ export class Trial {
   }
 
   /** Returns the first seed that reproduces the violation, or null if none does or the document is invalid. */
-  *attempt(document: Document, seeds: readonly number[]): Interruptible<Failing | null> {
-    const { file, registry, strict, searchBudget, horizonAtUs, stop, isMeasured = false } = this.plan;
+  attempt(document: Document, seeds: readonly number[]): Interruptible<Failing | null> {
+    return this.firstFailing(document, seeds, false);
+  }
+
+  /** Whether a seed reproduces the violation. This is cheaper than `attempt`, because the run can end at the violation. */
+  *reproduces(document: Document, seed: number): Interruptible<boolean> {
+    const { stop, budget, refusesRunaways } = this.plan;
+    const needsWholeRun = stop !== undefined || budget != null || refusesRunaways === true;
+    return (yield* this.firstFailing(document, [seed], !needsWholeRun)) !== null;
+  }
+
+  private *firstFailing(
+    document: Document,
+    seeds: readonly number[],
+    endsEarly: boolean,
+  ): Interruptible<Failing | null> {
+    const { file, registry, stop } = this.plan;
     const text = JSON.stringify(document);
     if (this.runaways.has(text)) return null;
     let scenario: Scenario | null = null;
@@ -85,7 +103,7 @@ export class Trial {
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
-      const run = new LiveRun(scenario, seed, { strict, searchBudget, horizonAtUs, withoutMetrics: !isMeasured });
+      const run = new LiveRun(scenario, seed, this.optionsFor(scenario, endsEarly));
       yield* execute(run);
       const result = resultOfRun(run);
       this.plan.budget?.charge(result);
@@ -115,6 +133,13 @@ export class Trial {
     return this.outcomes.get(`${seed} ${JSON.stringify(document)}`);
   }
 
+  private optionsFor({ expect }: Scenario, endsEarly: boolean): RunOptions {
+    const { strict, searchBudget, horizonAtUs, isMeasured = false } = this.plan;
+    const isWanted = (each: RecordedViolation) => this.isWanted({ ...each, expected: isExpected(each, expect) });
+    const stopsAfter = endsEarly ? isWanted : undefined;
+    return { strict, searchBudget, horizonAtUs, withoutMetrics: !isMeasured, stopsAfter };
+  }
+
   /** The extra time would still find the violation, but the saved scenario would have a warning. */
   private cutsDeadline({ expect, run }: Scenario): boolean {
     return expect.eventually
@@ -125,7 +150,7 @@ export class Trial {
       );
   }
 
-  private isWanted({ property, kind, cause, extent, expected }: RunViolation): boolean {
+  private isWanted({ property, kind, cause, extent, expected }: Wanted & Pick<RunViolation, 'expected'>): boolean {
     const { wanted } = this.plan;
     // With one key and one client left, a locked key would look like the end of all service.
     if (extent !== (wanted.extent ?? extent)) return false;
