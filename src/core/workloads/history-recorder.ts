@@ -359,14 +359,14 @@ export class HistoryRecorder implements Listener, History {
 
   /** Counts the operations by type, in the order in which the types first occurred. */
   countByType(): Record<'invoked' | 'succeeded', Record<string, number>> {
-    const { questions, question, outcome } = this.columns;
+    const { questions, question, outcome, asked } = this.columns;
     const types = new NameTable((name) => ({ name, invoked: 0, succeeded: 0 }));
     const typeOfQuestion = questions.map(({ f }) => types.of(f));
-    for (let operation = 0; operation < question.length; operation += 1) {
+    asked.forEach((_, operation) => {
       const type = typeOfQuestion[question.at(operation)]!;
       type.invoked += 1;
       if (outcome.at(operation) === OK) type.succeeded += 1;
-    }
+    });
     const countsOf = (count: 'invoked' | 'succeeded') =>
       Object.fromEntries([...types.items()].map((type) => [type.name, type[count]]));
     return { invoked: countsOf('invoked'), succeeded: countsOf('succeeded') };

@@ -101,6 +101,11 @@ describe('a protocol-specific metric', () => {
       "returns x for 'alarms': expected a number",
     ],
     [
+      'reads an unknown member of the run',
+      () => ({ samples: (run: { faults?: unknown[] }) => ({ alarms: [run.faults?.length ?? 0] }) }),
+      "the run has no member 'faults'. Expected one of: .*episodes",
+    ],
+    [
       'measures what it does not define',
       () => ({ samples: () => ({ alarm: [1] }) }),
       "returns 'alarm', but the definition has no metric with that name",

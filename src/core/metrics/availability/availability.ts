@@ -2,6 +2,7 @@ import { type ClientOperation, isAnswered } from '../../workloads/history-record
 import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition } from '../metric.ts';
 import { clipped, type Period, totalOf } from '../timeline/periods.ts';
 import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.ts';
+import { invokedIn } from './invoked-in.ts';
 
 export const ABORTS = 'abort-rate';
 export const AVAILABILITY = 'availability';
@@ -87,20 +88,20 @@ export function availableTime(
 }
 
 /** Operations that waited for the start-up finish in a burst, which is no part of the rate without faults. */
-function throughputBetween({ service: { answered, answers } }: MeasuredRun): RateBetween {
+function throughputBetween({ service: { operations, answers } }: MeasuredRun): RateBetween {
   return (fromUs, untilUs, isFault) => {
     const count = isFault
       ? countBetween(answers, fromUs, untilUs)
-      : answered.filter(({ invokedUs, endedUs }) => invokedUs >= fromUs && endedUs! < untilUs).length;
+      : invokedIn({ fromUs, untilUs }, operations).filter((each) => isAnswered(each) && each.endedUs! < untilUs).length;
     return [count, (untilUs - fromUs) / 1_000_000];
   };
 }
 
 /** The time by which the operations that waited for the first answer have finished. */
-function endOfStartUp({ service: { answered, answers } }: MeasuredRun): number {
-  const last = answered.findLast(({ invokedUs }) => invokedUs < answers[0]!);
+function endOfStartUp({ service: { operations, answers } }: MeasuredRun): number {
+  const waited = invokedIn({ fromUs: 0, untilUs: answers[0] ?? 0 }, operations).filter(isAnswered);
   // A client that has fallen behind its schedule invokes its next operation at the very time of the answer.
-  return last === undefined ? 0 : last.endedUs! + 1;
+  return waited.reduce((lastUs, { endedUs }) => Math.max(lastUs, endedUs! + 1), 0);
 }
 
 function abortRateBetween({ service: { operations, answers, usefulAnswers } }: MeasuredRun): RateBetween {

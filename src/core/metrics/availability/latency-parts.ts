@@ -1,9 +1,9 @@
 // Divides the latencies of a run by operation, by the client's region, and by whether a fault was active.
-import { countBelow } from '../../base/collections/sorted.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { WorkloadDefinition } from '../../workloads/workload.ts';
 import { type MeasuredRun, type Metric, NO_FAULT } from '../metric.ts';
 import { PERCENTILE_PATTERN } from '../statistics/statistics.ts';
+import { firstStartingFrom, lengthOf } from '../timeline/periods.ts';
 import { calmPeriodOf } from './fault-rates.ts';
 import {
   LATENCY,
@@ -72,14 +72,14 @@ export function dividedLatencies(
   const calm: number[] = [];
   const faultDuring = faultFinder(run);
   const isCalm = calmTest(run);
-  for (const { operation, latencyUs } of timed) {
+  timed.forEach(({ operation, latencyUs }) => {
     const { f, client, invokedUs } = operation;
     lists.operation.get(f)?.push(latencyUs);
     if (lists.region.size > 0) lists.region.get(names.regionOf(client))?.push(latencyUs);
     const fault = faultDuring(invokedUs, invokedUs + latencyUs);
     if (fault !== null) byEntry.getOrInsert(names.entryOf(fault), []).push(latencyUs);
     else if (isCalm(invokedUs)) calm.push(latencyUs);
-  }
+  });
   const all = [
     ...names.parts.map(({ name, by, group }) => ({ metric: name, entry: NO_FAULT, list: lists[by].get(group)! })),
     ...[...byEntry].map(([entry, list]) => ({ metric: LATENCY_DURING_FAULT, entry, list })),
@@ -96,17 +96,16 @@ export function dividedLatencies(
  */
 function faultFinder({ episodes, endUs }: MeasuredRun): (fromUs: Microseconds, untilUs: Microseconds) => number | null {
   const faults = episodes
-    .map((episode) => ({ id: episode.id, startUs: episode.startUs, endUs: episode.endUs ?? endUs }))
-    .filter((fault) => fault.endUs > fault.startUs);
-  const starts = faults.map(({ startUs }) => startUs);
+    .map((episode) => ({ id: episode.id, fromUs: episode.startUs, untilUs: episode.endUs ?? endUs }))
+    .filter((fault) => lengthOf(fault) > 0);
   const longestSoFar = [...faults];
   for (let index = 1; index < faults.length; index += 1)
-    if (longestSoFar[index - 1]!.endUs > faults[index]!.endUs) longestSoFar[index] = longestSoFar[index - 1]!;
+    if (longestSoFar[index - 1]!.untilUs > faults[index]!.untilUs) longestSoFar[index] = longestSoFar[index - 1]!;
   return (fromUs, untilUs) => {
-    const last = countBelow(starts, untilUs) - 1;
+    const last = firstStartingFrom(faults, untilUs) - 1;
     if (last < 0) return null;
-    const fault = faults[last]!.endUs > fromUs ? faults[last]! : longestSoFar[last]!;
-    return fault.endUs > fromUs ? fault.id : null;
+    const fault = faults[last]!.untilUs > fromUs ? faults[last]! : longestSoFar[last]!;
+    return fault.untilUs > fromUs ? fault.id : null;
   };
 }
 

@@ -57,14 +57,17 @@ export interface TimedOperation {
  * unanswered operation counts until its client's series of unanswered operations ends, and for at least one timeout.
  */
 export function timedOperationsOf({ service, window, endUs, attemptUs }: MeasuredRun): readonly TimedOperation[] {
-  const seriesEndsUs = endsOfSeries(service.operations, endUs);
+  let seriesEndsUs: ReadonlyMap<ClientOperation, Microseconds> | undefined;
+  const waitUsOf = (operation: ClientOperation) => {
+    seriesEndsUs ??= endsOfSeries(service.operations, endUs);
+    return Math.max(attemptUs, seriesEndsUs.get(operation)! - operation.invokedUs);
+  };
   const timed: TimedOperation[] = [];
-  for (const operation of window.judged) {
+  window.judged.forEach((operation) => {
     const { outcome, invokedUs, endedUs } = operation;
-    if (outcome === 'ok') timed.push({ operation, latencyUs: endedUs! - invokedUs });
-    else if (outcome !== 'fail')
-      timed.push({ operation, latencyUs: Math.max(attemptUs, seriesEndsUs.get(operation)! - invokedUs) });
-  }
+    if (outcome === 'fail') return;
+    timed.push({ operation, latencyUs: outcome === 'ok' ? endedUs! - invokedUs : waitUsOf(operation) });
+  });
   return timed;
 }
 
@@ -75,12 +78,11 @@ function endsOfSeries(
 ): ReadonlyMap<ClientOperation, Microseconds> {
   const ends = new Map<ClientOperation, Microseconds>();
   const byClient: Microseconds[] = [];
-  for (let index = operations.length - 1; index >= 0; index -= 1) {
-    const operation = operations[index]!;
+  operations.toReversed().forEach((operation) => {
     const { client, endedUs } = operation;
     byClient[client] = isAnswered(operation) ? 0 : Math.max(byClient[client] ?? 0, endedUs ?? endUs);
     if (!isAnswered(operation)) ends.set(operation, byClient[client]);
-  }
+  });
   return ends;
 }
 

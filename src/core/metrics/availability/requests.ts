@@ -35,18 +35,18 @@ export function requestCountsOf(run: MeasuredRun, kindOf: (fault: Fault) => stri
   const calm = countOf(null);
   calm.timeUs = untilUs - fromUs - totalOf(clipped(merged(periods), fromUs, untilUs));
 
-  for (const operation of service.operations) {
-    if (operation.outcome === null) continue;
+  service.operations.forEach((operation) => {
+    if (operation.outcome === null) return;
     const isAnswer = service.rule.isAnswer(operation);
     let isCalm = operation.invokedUs >= fromUs;
-    for (const parts of kinds) {
-      const part = lastOverlapping(parts, operation.invokedUs, operation.endedUs!);
+    for (let kind = 0; kind < kinds.length; kind += 1) {
+      const part = lastOverlapping(kinds[kind]!, operation.invokedUs, operation.endedUs!);
       if (part === undefined) continue;
       addRequest(counts.get(part.fault.id)!, isAnswer);
       isCalm = false;
     }
     if (isCalm) addRequest(calm, isAnswer);
-  }
+  });
   return [...counts.values()];
 }
 

@@ -100,8 +100,9 @@ export class Service {
   /** The number of answers in each of `count` equal slices of the run. */
   slices(count: number): number[] {
     const slices = new Array<number>(count).fill(0);
-    for (const { endedUs } of this.usefulAnswers)
+    this.usefulAnswers.forEach(({ endedUs }) => {
       slices[Math.min(count - 1, Math.floor((endedUs! * count) / this.endUs))]! += 1;
+    });
     return slices;
   }
 }

@@ -1,4 +1,3 @@
-import { eachOf } from '../../sim/each-of.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import { coverageOf, merged, type Period } from '../timeline/periods.ts';
@@ -96,7 +95,7 @@ export function waitsOf(
     nextOfAll = nextOfClient[client] = ofType.next = wait;
     return wait;
   };
-  return eachOf(operations.toReversed(), waitOf).reverse();
+  return operations.toReversed().map(waitOf).reverse();
 }
 
 /** The kinds of events in a wait. */

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import type { Period } from '../timeline/periods.ts';
+import { invokedIn } from './invoked-in.ts';
 import type { Service } from './service.ts';
 
 /**
@@ -17,7 +18,7 @@ export class MeasuredWindow implements Period {
   /** @param wanted from the end of the start-up to the start of the settle phase */
   constructor({ operations, endUs }: Service, wanted: Period, attemptUs: Microseconds) {
     const untilUs = Math.min(wanted.untilUs, endUs);
-    const inside = operations.filter(({ invokedUs }) => invokedUs >= wanted.fromUs && invokedUs < untilUs);
+    const inside = invokedIn({ fromUs: wanted.fromUs, untilUs }, operations);
     // If the clients send all their operations during the start-up, the run is measured as a whole.
     const isWholeRun = inside.length === 0;
     this.fromUs = isWholeRun ? 0 : wanted.fromUs;
@@ -37,6 +38,8 @@ export class MeasuredWindow implements Period {
   }
 
   private countOf(matches: (operation: ClientOperation) => boolean): number {
-    return this.judged.reduce((count, operation) => count + Number(matches(operation)), 0);
+    let count = 0;
+    for (let index = 0; index < this.judged.length; index += 1) if (matches(this.judged[index]!)) count += 1;
+    return count;
   }
 }

@@ -213,13 +213,13 @@ function untestedGapsOf({ service, vacancies, disturbances, endUs }: MeasuredRun
     for (; next < vacancies.length && vacancies[next]!.fromUs <= timeUs; next += 1)
       addTest(vacancies[next]!.fromUs, vacancies[next]!.untilUs);
   };
-  for (const operation of operations) {
+  operations.forEach((operation) => {
     const { invokedUs, endedUs } = operation;
     const isQuick = rule.isAnswer(operation) && endedUs! - invokedUs <= disturbances.limitUs;
-    if (isQuick && writes.length > 0 && !rule.isWrite(operation)) continue;
+    if (isQuick && writes.length > 0 && !rule.isWrite(operation)) return;
     addVacanciesUpTo(invokedUs);
     addTest(invokedUs, endedUs ?? endUs);
-  }
+  });
   addVacanciesUpTo(NEVER);
   return gaps;
 }

@@ -1,8 +1,9 @@
 // Finds the periods in which a service answered late. They are counted in operations, not in stalled time, so that the
 // result does not depend on the load.
-import { countUpTo, firstIndex } from '../../base/collections/sorted.ts';
+import { countUpTo } from '../../base/collections/sorted.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { invokedIn } from '../availability/invoked-in.ts';
 import type { Service } from '../availability/service.ts';
 import type { MeasuredRun } from '../metric.ts';
 import { lastOverlapping, lengthOf, merged, type Period } from '../timeline/periods.ts';
@@ -116,15 +117,6 @@ function longestSilence(
       longestUs = Math.max(longestUs, lengthOf({ fromUs, untilUs: Math.min(wait.untilUs, nextAnswerUs(fromUs)) }));
   }
   return longestUs;
-}
-
-export function invokedIn(
-  { fromUs, untilUs }: Period,
-  operations: readonly ClientOperation[],
-): readonly ClientOperation[] {
-  const firstFrom = (timeUs: Microseconds) =>
-    firstIndex(operations.length, (index) => operations[index]!.invokedUs >= timeUs);
-  return operations.slice(firstFrom(fromUs), firstFrom(untilUs));
 }
 
 function latencyOf({ invokedUs, endedUs }: ClientOperation, { endUs }: Service): Microseconds {

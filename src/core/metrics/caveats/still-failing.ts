@@ -2,11 +2,11 @@
 // service that half works can meet the bound. This file checks the claim by counting the operations that follow.
 import type { Microseconds } from '../../sim/message.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
+import { invokedIn } from '../availability/invoked-in.ts';
 import type { MeasuredRun } from '../metric.ts';
 import type { Incident } from '../timeline/incidents.ts';
 import { merged, overlapping, type Period } from '../timeline/periods.ts';
 import type { Caveat } from './caveat.ts';
-import { invokedIn } from './slow.ts';
 
 /** If a fault ends just after the bound, the few operations in between may all fail by chance. */
 const FEWEST_OPERATIONS = 10;

@@ -1,9 +1,9 @@
 import { type CountedValues, type Statistics, statisticsOf, type Unit } from './statistics.ts';
 
-/** If there are many samples, integers below this limit (about one second in microseconds) are counted in a table. */
-const TABLE_SIZE = 1 << 20;
+/** If there are many samples, integers below this limit (262 ms in microseconds) are counted in a table. */
+const TABLE_SIZE = 1 << 18;
 /** If there are fewer samples than this threshold, sorting them is faster than filling and scanning the table. */
-const TABLE_WORTHWHILE = 1 << 14;
+const TABLE_WORTHWHILE = 1 << 12;
 /** The initial size of the buffer of unsorted samples. */
 const PENDING_LEAST = 16;
 /** The buffer grows to at least this size before its samples are merged into the sorted list. */
@@ -104,7 +104,8 @@ function mergeCounted(a: CountedValues, b: CountedValues): CountedValues {
   const values = new Float64Array(a.values.length + b.values.length);
   const counts = new Float64Array(values.length);
   let length = 0;
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
   while (left < a.values.length || right < b.values.length) {
     const takesLeft = right >= b.values.length || (left < a.values.length && a.values[left]! <= b.values[right]!);
     const value = takesLeft ? a.values[left]! : b.values[right]!;

@@ -14,8 +14,8 @@ export function encodeSubset(part: CountedValues, whole: CountedValues): string 
     return ALL;
   const numbers: number[] = [];
   let next = 0;
-  for (const [index, value] of part.values.entries()) {
-    const position = whole.values.indexOf(value, next);
+  for (let index = 0; index < part.values.length; index += 1) {
+    const position = whole.values.indexOf(part.values[index]!, next);
     if (position > next) numbers.push(next - position);
     numbers.push(part.counts[index]!);
     next = position + 1;

@@ -15,7 +15,8 @@ export function episodesOf(
   return timeline.faults.map((fault) => {
     const { id, nodes, members, impact, mayDisrupt, fromUs, untilUs } = fault;
     const position = vacanciesByFault.get(fault)?.[0] ?? vacancies.length;
-    const [vacancy, next] = vacancies.slice(position, position + 2);
+    const vacancy = vacancies.at(position);
+    const next = vacancies.at(position + 1);
     const leader = vacancy?.leader ?? leadingTermOf(stateAt(timeline, fromUs - 1));
     const disablesLeader = vacancy !== undefined;
     return {
@@ -23,7 +24,6 @@ export function episodesOf(
       nodes,
       members,
       mayDisrupt,
-      ...(impact && { impact }),
       startUs: fromUs,
       endUs: untilUs === NEVER ? null : untilUs,
       disrupts: fault.disrupts || disablesLeader,
@@ -36,8 +36,10 @@ export function episodesOf(
       wasSuspected: disablesLeader && vacancy.detectedUs === vacancy.fromUs,
       disablesLeader,
       hitUs: vacancy?.fromUs ?? fromUs,
-      ...(vacancy && { confirmedUs: confirmedAt(vacancy) }),
       hitAgainUs: next !== undefined && next.leader === leader ? next.fromUs : null,
+      // V8 adds the fields after a spread one by one.
+      ...(impact && { impact }),
+      ...(vacancy && { confirmedUs: confirmedAt(vacancy) }),
     };
   });
 }

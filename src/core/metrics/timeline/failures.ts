@@ -55,15 +55,17 @@ function startOfLasting(own: readonly Suspicion[], failure: Period): Microsecond
 /** Returns the failures that had an observer, in the order of their faults. */
 export function failuresOf(timeline: Timeline, { observers, subjects }: Detectors): readonly Failure[] {
   if (timeline.faults.length === 0) return [];
-  const blind = new Map(observers.map((node) => [node, periodsIn(timeline, (state) => cannotObserve(node, state))]));
+  const blind = new Map<NodeId, readonly Period[]>();
+  const blindPeriodsOf = (node: NodeId) => periodsIn(timeline, (state) => cannotObserve(node, state));
   const worksThroughout = (node: NodeId, fromUs: Microseconds, untilUs: Microseconds): boolean => {
-    const periods = blind.get(node)!;
+    const periods = blind.getOrInsertComputed(node, blindPeriodsOf);
     const next = periods[firstEndingAfter(periods, fromUs)];
     return next === undefined || next.fromUs > Math.max(fromUs, untilUs);
   };
   const failures = subjects.flatMap((node) => {
-    const byObserver = Map.groupBy(timeline.suspicions.get(node) ?? [], ({ observer }) => observer);
     const disabled = periodsIn(timeline, (state) => isDisabled(node, state));
+    if (disabled.length === 0) return [];
+    const byObserver = Map.groupBy(timeline.suspicions.get(node) ?? [], ({ observer }) => observer);
     return disabled.flatMap(({ fromUs, untilUs }): Failure[] => {
       const state = stateAt(timeline, fromUs);
       const fault = faultThatDisables(node, state);

@@ -60,5 +60,6 @@ function areDisjoint(periods: readonly Period[]): boolean {
 }
 
 function everyPair<Item>(list: readonly Item[], holds: (earlier: Item, later: Item) => boolean): boolean {
-  return list.every((item, index) => index === 0 || holds(list[index - 1]!, item));
+  for (let index = 1; index < list.length; index += 1) if (!holds(list[index - 1]!, list[index]!)) return false;
+  return true;
 }

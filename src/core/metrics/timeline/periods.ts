@@ -42,9 +42,19 @@ export function firstEndingAfter(ordered: readonly Period[], timeUs: Microsecond
   return firstIndex(ordered.length, (index) => ordered[index]!.untilUs > timeUs);
 }
 
-/** The position of the first period that starts at or after a time, or the length of the list. */
+/**
+ * The position of the first period that starts at or after a time, or the length of the list. Several figures call this
+ * for each operation, which is why it avoids the callback of `firstIndex`.
+ */
 export function firstStartingFrom(sorted: readonly Pick<Period, 'fromUs'>[], timeUs: Microseconds): number {
-  return firstIndex(sorted.length, (index) => sorted[index]!.fromUs >= timeUs);
+  let low = 0;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (sorted[middle]!.fromUs >= timeUs) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
 
 export function overlapping<Each extends Period>(

@@ -11,7 +11,9 @@ export function areLinked(one: NodeId, other: NodeId, state: ClusterState): bool
 }
 
 export function holdsForMajority(nodes: readonly NodeId[], holds: (node: NodeId) => boolean): boolean {
-  return 2 * nodes.filter(holds).length > nodes.length;
+  let count = 0;
+  for (let index = 0; index < nodes.length; index += 1) if (holds(nodes[index]!)) count += 1;
+  return 2 * count > nodes.length;
 }
 
 export function reaches(node: NodeId, other: NodeId, state: ClusterState): boolean {

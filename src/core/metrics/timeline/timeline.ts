@@ -110,14 +110,17 @@ export function stateAt({ states }: Timeline, timeUs: Microseconds): ClusterStat
 
 /** The term with the highest epoch among those in progress. */
 export function leadingTermOf({ terms }: ClusterState): Term | undefined {
-  return terms.toSorted((a, b) => b.epoch - a.epoch)[0];
+  return terms.length === 0
+    ? undefined
+    : terms.reduce((leading, term) => (term.epoch > leading.epoch ? term : leading));
 }
 
 /** The periods in which a condition holds. Only the last state of an instant counts. */
 export function periodsIn({ states }: Timeline, holds: (state: ClusterState) => boolean): readonly Period[] {
   const periods: { fromUs: Microseconds; untilUs: Microseconds }[] = [];
   let isOpen = false;
-  for (const [index, state] of states.entries()) {
+  for (let index = 0; index < states.length; index += 1) {
+    const state = states[index]!;
     if (states[index + 1]?.fromUs === state.fromUs || holds(state) === isOpen) continue;
     if (isOpen) periods.at(-1)!.untilUs = state.fromUs;
     else periods.push({ fromUs: state.fromUs, untilUs: NEVER });

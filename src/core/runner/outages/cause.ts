@@ -51,7 +51,7 @@ export function causeFinderOf(run: ObservedRun, sealed: SealedResult): CauseFind
       ...run.observers.recorder!.timeline().states.map(({ fromUs }) => fromUs),
       ...vacancies.map(({ fromUs, leader }) => fromUs + timeoutAt(run.scenario.clients, leader.node)),
     ],
-    causeAt: (timeUs, explainedUs = NEVER) => causeOf({ ...momentAt(timeUs), explainedUs }, []),
+    causeAt: (timeUs, explainedUs = NEVER) => causeOf(momentAt(timeUs, null, explainedUs), []),
   };
 }
 
@@ -62,15 +62,16 @@ export function causeOfStall(
   sealed: SealedResult,
   blamed: string[],
 ): string | null {
-  return causeOf({ ...momentsOf(run, sealed).momentAt(stall.atUs), stall }, blamed);
+  return causeOf(momentsOf(run, sealed).momentAt(stall.atUs, stall, NEVER), blamed);
 }
 
-function momentsOf(run: ObservedRun, { metrics }: SealedResult) {
-  const timeline = run.observers.recorder!.timeline();
+function momentsOf({ scenario, seed, simulation, observers, episodes }: ObservedRun, { metrics }: SealedResult) {
+  const timeline = observers.recorder!.timeline();
   // A stop may be found in the extra time, whose vacancies no metric has seen.
-  const vacancies = vacanciesOf(timeline, run.scenario.expect.outageThresholdUs);
-  const momentAt = (timeUs: Microseconds): Moment => {
-    return { ...run, timeUs, stall: null, explainedUs: NEVER, metrics, vacancies, state: stateAt(timeline, timeUs) };
+  const vacancies = vacanciesOf(timeline, scenario.expect.outageThresholdUs);
+  const momentAt = (timeUs: Microseconds, stall: RunViolation | null, explainedUs: Microseconds): Moment => {
+    const state = stateAt(timeline, timeUs);
+    return { scenario, seed, simulation, observers, episodes, timeUs, stall, explainedUs, metrics, vacancies, state };
   };
   return { momentAt, vacancies };
 }

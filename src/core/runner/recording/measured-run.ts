@@ -25,17 +25,6 @@ import { hasDeadline } from '../../scenario/sections/eventually.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { Observers } from '../checks/observers.ts';
 
-/** In JavaScript, a wrong name would give undefined, so that a metric could count nothing and meet its bound. */
-const UNKNOWN_MEMBERS = new Proxy(
-  {},
-  {
-    get(usual, name, run: MeasuredRun) {
-      if (typeof name === 'symbol' || name in usual || name === 'toJSON') return Reflect.get(usual, name);
-      throw new TypeError(`the run has no member '${name}'. Expected one of: ${Object.keys(run).join(', ')}`);
-    },
-  },
-);
-
 export function measuredRunOf(scenario: Scenario, observers: Observers, service: Service): MeasuredRun {
   const { recorder, measurement, redundancy, checker } = observers;
   const timeline = withRestartsEnded(recorder!.timeline(), service);
@@ -48,7 +37,7 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
   const failures = failuresOf(timeline, honestDetectorsOf(measurement.context));
   const incidents = incidentsOf(timeline.faults, vacancies, service, disturbances);
   assertIncidents(incidents);
-  const run: MeasuredRun = {
+  return {
     settleStartUs: scenario.run.forUs,
     endUs: service.endUs,
     timeline,
@@ -72,7 +61,6 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
     attemptUs,
     unsafe: checker.standing.some(({ kind }) => kind !== 'liveness'),
   };
-  return Object.setPrototypeOf(run, UNKNOWN_MEMBERS);
 }
 
 /** The time in which the servers should recover. The figures cover only the run, so a default ends with it. */

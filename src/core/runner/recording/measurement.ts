@@ -8,10 +8,15 @@ import {
   type Sample,
   type Samples,
 } from '../../metrics/metric.ts';
-import { definitionsOf } from '../../metrics/registry.ts';
+import { commonMetrics, definitionsOf } from '../../metrics/registry.ts';
 import type { Listener } from '../../sim/listening/listener.ts';
 import { checkListenerMethods } from '../checks/user-listener.ts';
 import { stackWithinRun } from '../stack.ts';
+
+interface NamedSamples {
+  readonly name: string;
+  readonly samples: readonly Sample[];
+}
 
 /** Measures one run with all metrics that apply to its protocol. */
 export class Measurement {
@@ -42,7 +47,7 @@ export class Measurement {
     const measured: Record<string, readonly Sample[]> = {};
     for (const [definition, meter] of this.meters) {
       const given = this.attempt(definition, 'could not be measured', () => samplesOf(definition, meter, run));
-      for (const [name, samples] of Object.entries(given ?? {})) {
+      for (const { name, samples } of given ?? []) {
         const applies = definition.metrics[name]!.appliesTo?.(this.context.protocol) !== false;
         if (applies && samples.length > 0) measured[name] = samples;
       }
@@ -78,18 +83,35 @@ function begin(definition: MetricsDefinition, context: MetricsContext): Meter {
   return meter as Meter;
 }
 
-function samplesOf({ metrics }: MetricsDefinition, meter: Meter, run: MeasuredRun): Record<string, readonly Sample[]> {
-  const given = Object.entries(meter.samples(run) as Readonly<Record<string, Samples>>);
-  return Object.fromEntries(
-    given.map(([name, samples]) => {
-      const metric = Object.hasOwn(metrics, name) ? metrics[name]! : null;
-      if (metric === null)
-        throw new DefinitionError(`samples() returns '${name}', but the definition has no metric with that name`);
-      if (!Array.isArray(samples))
-        throw new DefinitionError(`samples() returns ${String(samples)} for '${name}', not a list`);
-      return [name, samples.map((sample) => asSample(sample, name, metric.unit))];
-    }),
-  );
+/** Whether a protocol, which may be a user's, has defined these metrics. */
+function isOwn(definition: MetricsDefinition): boolean {
+  return !commonMetrics.includes(definition);
+}
+
+/** In JavaScript, a wrong name would give undefined, so that a metric could count nothing and meet its bound. */
+const UNKNOWN_MEMBERS = new Proxy(
+  {},
+  {
+    get(usual, name, run: MeasuredRun) {
+      if (typeof name === 'symbol' || name in usual || name === 'toJSON') return Reflect.get(usual, name);
+      throw new TypeError(`the run has no member '${name}'. Expected one of: ${Object.keys(run).join(', ')}`);
+    },
+  },
+);
+
+function samplesOf(definition: MetricsDefinition, meter: Meter, run: MeasuredRun): readonly NamedSamples[] {
+  const { metrics } = definition;
+  const seen: MeasuredRun = isOwn(definition) ? Object.setPrototypeOf({ ...run }, UNKNOWN_MEMBERS) : run;
+  const given = meter.samples(seen) as Readonly<Record<string, Samples>>;
+  return Object.keys(given).map((name) => {
+    const samples = given[name];
+    const metric = Object.hasOwn(metrics, name) ? metrics[name]! : null;
+    if (metric === null)
+      throw new DefinitionError(`samples() returns '${name}', but the definition has no metric with that name`);
+    if (!Array.isArray(samples))
+      throw new DefinitionError(`samples() returns ${String(samples)} for '${name}', not a list`);
+    return { name, samples: samples.map((sample) => asSample(sample, name, metric.unit)) };
+  });
 }
 
 function asSample(given: Samples[number], name: string, unit: string): Sample {

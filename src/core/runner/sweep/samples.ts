@@ -52,10 +52,7 @@ export class Samples {
       }
     }
     if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
-    for (const { metric, entry, values } of partLatencies) {
-      const counts = this.latencyPart(metric, entry);
-      for (const value of values) counts.add(value);
-    }
+    for (const { metric, entry, values } of partLatencies) this.latencyPart(metric, entry).addMany(values);
   }
 
   /** @internal Adds the latencies of stored runs, which a report keeps apart from those runs. */
