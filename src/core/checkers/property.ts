@@ -148,6 +148,8 @@ export interface PropertyDefinition {
    * only a note, whereas a listed property without a `subject` event is inconclusive.
    */
   readonly whyUnfailable?: string;
+  /** @internal The callbacks that only keep a cache valid. Their events do not count as examined. */
+  readonly cacheCallbacks?: readonly (keyof Listener)[];
   /**
    * @internal The events that count as evidence for the property, by the name of their callback, and the reason to
    * report if there are none. By default, every event that the listener receives counts.

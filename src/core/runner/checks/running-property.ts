@@ -52,7 +52,9 @@ export class RunningProperty {
   get callbacks(): readonly string[] {
     if (this.subject?.callback === 'onRole') return this.leaderRole === null ? [] : [entering(this.leaderRole)];
     if (this.subject !== undefined) return [this.subject.callback];
-    return [...new Set([this.listener, ...this.shared].flatMap(callbackNames))].filter((method) => method !== 'onEnd');
+    const others: readonly string[] = ['onEnd', ...(this.definition.cacheCallbacks ?? [])];
+    const all = new Set([this.listener, ...this.shared].flatMap(callbackNames));
+    return [...all].filter((method) => !others.includes(method));
   }
 
   /**

@@ -2,7 +2,7 @@ import { type Moment, type PropertyDefinition, reportViolation } from '../../../
 import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
 import type { Observations } from '../../../../core/sim/listening/observation.ts';
 import type { NodeId } from '../../../../core/sim/message.ts';
-import { AcknowledgedUpdates } from './acknowledged-updates.ts';
+import { AcknowledgedUpdates, CACHE_CALLBACKS } from './acknowledged-updates.ts';
 
 /** Checks the disk of the most recent primary at the end of the run. */
 class AcknowledgedSurvives extends AcknowledgedUpdates {
@@ -38,5 +38,6 @@ export const acknowledgedSurvives: PropertyDefinition = {
   about: 'At the end of the run, the most recent primary has every acknowledged update.',
   source: 'Budhiraja, Marzullo, Schneider & Toueg 1993, Pb4',
   whyUnfailable: 'no update was acknowledged',
+  cacheCallbacks: CACHE_CALLBACKS,
   create: (context) => new AcknowledgedSurvives(context),
 };

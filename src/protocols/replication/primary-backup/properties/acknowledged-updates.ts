@@ -12,6 +12,9 @@ interface Command {
   readonly acknowledgement: Moment;
 }
 
+/** The callbacks that keep the searches of the logs valid. */
+export const CACHE_CALLBACKS = ['onTruncate', 'onFaultEffect'] as const;
+
 /** Tracks the updates that were acknowledged to clients and looks for them in the replicas' logs. */
 export abstract class AcknowledgedUpdates implements Listener {
   protected readonly context: PropertyContext;

@@ -2,7 +2,7 @@ import { type PropertyDefinition, reportViolation } from '../../../../core/check
 import { commandName } from '../../../../core/checkers/state-machine-safety.ts';
 import type { Observations } from '../../../../core/sim/listening/observation.ts';
 import type { NodeId } from '../../../../core/sim/message.ts';
-import { AcknowledgedUpdates } from './acknowledged-updates.ts';
+import { AcknowledgedUpdates, CACHE_CALLBACKS } from './acknowledged-updates.ts';
 
 /** Checks each new primary against the updates acknowledged so far. */
 class PromoteOnlyCurrent extends AcknowledgedUpdates {
@@ -37,5 +37,6 @@ export const promoteOnlyCurrent: PropertyDefinition = {
   about: 'A replica that becomes primary of the latest view has every acknowledged update.',
   source: 'Budhiraja, Marzullo, Schneider & Toueg 1993, section 4',
   whyUnfailable: 'no replica became primary after an update had been acknowledged',
+  cacheCallbacks: CACHE_CALLBACKS,
   create: (context) => new PromoteOnlyCurrent(context),
 };
