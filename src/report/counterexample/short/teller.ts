@@ -30,6 +30,7 @@ const BACKGROUND: ReadonlySet<string> = new Set(['role', 'suspect', 'trust', 'ma
 export class Teller {
   private readonly facts: Case;
   private readonly stopsAndStarts: readonly Step[];
+  private stepsByMessage: ReadonlyMap<unknown, readonly Step[]> | undefined;
 
   constructor(facts: Case) {
     this.facts = facts;
@@ -238,7 +239,9 @@ export class Teller {
   }
 
   private copiesOf(step: Step): readonly Step[] {
-    return this.facts.steps.filter((other) => isSameDelivery(other, step));
+    this.stepsByMessage ??= Map.groupBy(this.facts.steps, (each) => triggerOf(each).id);
+    const { id } = triggerOf(step);
+    return id === undefined ? [] : (this.stepsByMessage.get(id) ?? []).filter((other) => isSameDelivery(other, step));
   }
 
   /** @param told a message whose fields the sentence already has */
