@@ -139,6 +139,8 @@ export class HistoryRecorder implements Listener, History {
   private readonly abandoned = new Map<number, number>();
   private readonly late: LateEvent[] = [];
   private readonly seconds: (SecondResponse & AnsweredTwice['second'])[] = [];
+  /** The latest of those responses to each request that its client has left behind. */
+  private readonly secondsToOld = new Map<number, SecondResponse>();
   /** Replaces the beginning of `order`, once late responses have been included. */
   private revised: readonly (number | HistoryEvent)[] = [];
 
@@ -202,13 +204,27 @@ export class HistoryRecorder implements Listener, History {
     this.late.push({ operation, position: this.length, event });
   }
 
-  onSecondResponse(_client: NodeId, { process, sequence, outcome, value }: SecondResponse): void {
+  onSecondResponse(_client: NodeId, response: SecondResponse): void {
+    const { process, sequence, outcome, value } = response;
     const latest = this.latest.get(process);
     const isAfterNextRequest = latest === undefined || this.columns.sequence.at(latest) > sequence;
+    if (latest !== undefined && isAfterNextRequest && this.isRepetition(response)) return;
     this.seconds.push({ process, sequence, outcome, value, atUs: this.world.now(), isAfterNextRequest });
   }
 
-  /** Each further response to an operation that had ended with `ok` or `fail`, in the order of arrival. */
+  /** A server that replays its log may answer every old request again after each restart. */
+  private isRepetition(response: SecondResponse): boolean {
+    const id = response.process * SEQUENCES + response.sequence;
+    const earlier = this.secondsToOld.get(id);
+    if (earlier?.outcome === response.outcome && earlier.value === response.value) return true;
+    this.secondsToOld.set(id, response);
+    return false;
+  }
+
+  /**
+   * The further responses to operations that had ended with `ok` or `fail`, in the order of arrival. A response that
+   * only repeats the previous one may be omitted.
+   */
   get answeredTwice(): readonly AnsweredTwice[] {
     if (this.seconds.length === 0) return [];
     const { client, process, sequence, outcome } = this.columns;

@@ -168,6 +168,31 @@ describe('the hash of a prefix', () => {
     return log;
   }
 
+  it('reads only the new entries after a crash, and forgets the lost ones', () => {
+    let reads = 0;
+    const durable = {
+      get value() {
+        reads += 1;
+        return 1;
+      },
+    };
+    const hashAfterCrash = (lost: readonly number[]) => {
+      const disk = new NodeDisk(false);
+      const log = disk.log<unknown>('log');
+      log.append(durable);
+      disk.journal.startSync(disk.files);
+      disk.journal.endSync(disk.files);
+      for (const entry of lost) log.append(entry);
+      log.prefixHash(log.length);
+      disk.crash();
+      reads = 0;
+      log.append(3);
+      return log.prefixHash(2);
+    };
+    expect(hashAfterCrash([2])).toBe(hashAfterCrash([]));
+    expect(reads).toBe(0);
+  });
+
   it('is NaN if the log never held the prefix', () => {
     const log = new NodeDisk(true).log<number>('log');
     log.append(1);

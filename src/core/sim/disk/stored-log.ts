@@ -168,12 +168,14 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
     const undo = data as Undo<Entry>;
     if (undo.kind === 'append') {
       this.entries.pop();
+      if (this.prefixHashes.length > this.entries.length) this.prefixHashes.pop();
     } else if (undo.kind === 'truncate') {
       this.entries.push(...undo.removed);
     } else {
       this.entries = undo.entries;
       this.firstIndex = undo.first;
       this.droppedHash = undo.droppedHash;
+      this.prefixHashes.length = 0;
     }
     this.length = this.lastIndex();
   }
@@ -195,13 +197,13 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
     this.entries = [...entries];
     this.firstIndex = first;
     this.droppedHash = droppedHash;
+    this.prefixHashes.length = 0;
     this.length = this.lastIndex();
     this.recovered();
   }
 
   /** Resets the state after a crash, when all remaining entries are durable. */
   recovered(): void {
-    this.prefixHashes.length = 0;
     this.durableLength = this.length;
     this.survivingLength = this.length;
     this.syncingPrefix = this.length;
