@@ -216,7 +216,7 @@ describe('a secret', () => {
   });
 
   it('is masked in a cause, which has no numbers, also if it was encoded', () => {
-    const value = 'FAKE/in+a7cause=with8numbers';
+    const value = 'FAKEkey/in+a7cause=with8numbers';
     addSecrets([{ name: 'KEY', value }]);
     expect(withoutSecrets(causeOfException(encodeURIComponent(value)))).toBe('${KEY}');
     expect(withoutSecrets(causeOfException(btoa(value)))).toBe('${KEY}');
