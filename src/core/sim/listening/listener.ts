@@ -163,15 +163,13 @@ const FEEDS: Readonly<Record<keyof Feeds, true>> = {
 export function unknownCallbacks(
   methods: readonly string[],
 ): readonly (readonly [method: string, meant: string | null])[] {
-  const known = [...Object.keys(FEEDS), ...vocabularyMethods.values()];
-  const deaf = methods.filter((method) => /^on[A-Z][a-z0-9]*$/.test(method) && !known.includes(method));
-  return deaf.map((method) => [method, nearest(method, known)]);
+  const deaf = customCallbacks(methods).filter((method) => /^on[A-Z][a-z0-9]*$/.test(method));
+  return deaf.map((method) => [method, nearest(method, [...STANDARD_CALLBACKS])]);
 }
 
 /** Returns the methods that can only be callbacks for custom observations. */
 export function customCallbacks(methods: readonly string[]): readonly string[] {
-  const standard = [...vocabularyMethods.values()];
-  return methods.filter((method) => !Object.hasOwn(FEEDS, method) && !standard.includes(method));
+  return methods.filter((method) => !STANDARD_CALLBACKS.has(method));
 }
 
 /**
@@ -180,3 +178,5 @@ export function customCallbacks(methods: readonly string[]): readonly string[] {
 const vocabularyMethods: ReadonlyMap<string, string> = new Map(
   Object.keys(standardKinds).map((kind) => [kind, methodNamed(kind)]),
 );
+
+const STANDARD_CALLBACKS: ReadonlySet<string> = new Set([...Object.keys(FEEDS), ...vocabularyMethods.values()]);
