@@ -12,6 +12,26 @@ const LARGE = 96 * 2 ** 20;
  */
 const FRUGAL = ['--optimize-for-size', '--heap-growing-percent=30', '--semi-space-growth-factor=1'];
 
+/**
+ * By default, V8 spends half of a short sweep on compiling code, much of which it discards when a later seed takes another
+ * path. With these flags, it optimises only hot code, and only after it has seen the types of several runs. They also allow
+ * more polymorphism, because protocols have more than four kinds of messages and listeners.
+ */
+export const LESS_COMPILATION = [
+  '--invocation-count-for-maglev=1500',
+  '--invocation-count-for-turbofan=50000',
+  '--no-lazy-feedback-allocation',
+  '--max-valid-polymorphic-map-count=10',
+  '--no-maglev-loop-peeling',
+  '--no-turbo-loop-peeling',
+];
+
+/**
+ * The objects of a run all die when it ends. V8 would take them for long-lived, and allocate those of later runs in the old
+ * generation. So little survives that collecting it in parallel only adds work.
+ */
+const SHORT_LIVED_RUNS = ['--no-allocation-site-pretenuring', '--no-parallel-scavenge'];
+
 const BASELINE_WEB_ASSEMBLY = ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up'];
 
 /** False if splitbrain is used as a library, because a library must not change its host's V8 flags. */
@@ -20,6 +40,15 @@ let mayChangeFlags = false;
 /** Allows V8 flags to be changed in this process. */
 export function allowEngineFlags(): void {
   mayChangeFlags = true;
+}
+
+/**
+ * Tunes V8 for a job that runs many seeds, and returns that job. It must be loaded already, because V8 rejects cached
+ * bytecode once a flag has changed. These flags would slow the model checker and the check of a history, whose data stays.
+ */
+export function tunedForSeeds<Job>(job: Job): Job {
+  if (mayChangeFlags) for (const flag of [...LESS_COMPILATION, ...SHORT_LIVED_RUNS]) setFlagsFromString(flag);
+  return job;
 }
 
 /**

@@ -3,7 +3,6 @@
 // process of its own. If the command may have left state behind, this process exits as the binary would.
 import { readSync, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { setFlagsFromString } from 'node:v8';
 
 /** @type {typeof import('../../src/cli/precompiled.ts')} */
 const { importBuilt, loaded } = createRequire(import.meta.url)('../../dist/precompiled.cjs');
@@ -17,9 +16,6 @@ const PROGRAM_CHUNK = /^chunks\/(programs|load)-.{8}\.js$/;
 
 /** After a large run, splitbrain tunes V8 to save memory, which would slow all later commands. */
 const MAX_RESIDENT_KB = 400 * 1024;
-
-/** V8 rejects cached bytecode once a flag has changed, so these are set only if the process outlives its first command. */
-const pendingFlags = process.argv.splice(2);
 
 const home = process.cwd();
 const firstConsole = globalThis.console;
@@ -59,7 +55,6 @@ function isReusable() {
 
 process.on('beforeExit', () => {
   if (!isReusable()) return;
-  for (const flag of pendingFlags.splice(0)) setFlagsFromString(flag);
   const code = process.exitCode;
   process.exitCode = undefined;
   process.chdir(home);

@@ -12,7 +12,6 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { compilerFlags } from '../ci/engine-flags.ts';
 
 export interface Answer {
   readonly code: number | null;
@@ -48,7 +47,7 @@ export class WarmProcess {
       this.responses = responses.read;
       this.stdout = openSync(join(directory, 'stdout'), 'a+');
       this.stderr = openSync(join(directory, 'stderr'), 'a+');
-      spawn('/bin/sh', ['-c', REPORT_EXIT, 'sh', process.execPath, MAIN, ...compilerFlags], {
+      spawn('/bin/sh', ['-c', REPORT_EXIT, 'sh', process.execPath, MAIN], {
         cwd: import.meta.dirname,
         env: environment,
         stdio: ['ignore', this.stdout, this.stderr, requests.read, responses.write],
