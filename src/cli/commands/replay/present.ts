@@ -31,6 +31,13 @@ export async function present(shown: ShownTrace, flags: ReplayFlags): Promise<vo
   if (flags.trace !== STANDARD_OUTPUT) print(`Wrote ${flags.trace}.`);
 }
 
+function whyEmpty({ from, until, around, node, grep }: ReplayFlags): string {
+  if ([from, until, around, node, grep].every((filter) => filter === undefined))
+    return 'Nothing to show: this run has no events to list.';
+  const grepHint = grep === undefined ? '' : ' --grep takes literal text, not a regular expression.';
+  return `Nothing to show: no line of this run matches --until, --around, --node and --grep.${grepHint}`;
+}
+
 async function printPart(shown: ShownTrace, flags: ReplayFlags): Promise<void> {
   const events = await eventsAsText(shown, flags);
   const state = stateAsText(shown, flags);
@@ -38,8 +45,7 @@ async function printPart(shown: ShownTrace, flags: ReplayFlags): Promise<void> {
     print(state);
     return;
   }
-  const grepHint = flags.grep === undefined ? '' : ' --grep takes literal text, not a regular expression.';
-  print(events || `Nothing to show: no line of this run matches --until, --around, --node and --grep.${grepHint}`);
+  print(events || whyEmpty(flags));
   if (state !== '') print(`\n${state}`);
 }
 
