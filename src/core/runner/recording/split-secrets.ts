@@ -32,26 +32,39 @@ type Stream = Map<number, Part>;
 /** Tells the search that a text has been cut, as a stream is if its connection or the trace ends early. */
 const CUT = '…';
 
+/** A shorter piece says little about its secret, and would also match the method or the status in a summary. */
+const SHORTEST_OWN_PIECE = 4;
+
 /** Returns the same array if no segment or write has a piece of a secret. */
 export function withoutSplitSecrets(rows: readonly TraceRow[]): readonly TraceRow[] {
-  const maskedBytes = new Map<TraceRow, string>();
+  const splitRows = new Map<TraceRow, { readonly masked: string; readonly own: readonly string[] }>();
   const pieces: string[] = [];
   for (const [part, masked] of [...connectionsIn(rows), ...writtenStreamsIn(rows)].flatMap(maskedParts)) {
     const alone = withoutWholeSecretsInBytes(part.bytes);
     if (masked === alone) continue;
-    for (const row of part.rows) maskedBytes.set(row, masked);
-    pieces.push(...differingRuns(alone, masked).map(([start, end]) => part.bytes.slice(start, end)));
+    const own = differingRuns(alone, masked).map(([start, end]) => part.bytes.slice(start, end));
+    for (const row of part.rows) splitRows.set(row, { masked, own });
+    pieces.push(...own);
   }
-  if (maskedBytes.size === 0) return rows;
+  if (splitRows.size === 0) return rows;
   const withoutPieces = maskingOf(pieces);
   const mask = {
     text: (text: string) => withoutPieces(withoutSecretsOfProgram(text)),
     bytes: (bytes: string) => withoutPieces(withoutSecretsInBytes(bytes)),
   };
   return rows.map((row) => {
-    const bytes = maskedBytes.get(row);
-    return withMaskedData(bytes === undefined ? row : withBytes(row, bytes), mask);
+    const split = splitRows.get(row);
+    if (split === undefined) return withMaskedData(row, mask);
+    const text = (summary: string) => mask.text(withoutOwnPieces(summary, split.own));
+    return withMaskedData(withBytes(row, split.masked), { ...mask, text });
   });
+}
+
+/** The summary of a segment quotes its bytes, so even a short piece is recognisable there. */
+function withoutOwnPieces(summary: string, pieces: readonly string[]): string {
+  return pieces
+    .filter(({ length }) => length >= SHORTEST_OWN_PIECE && length < SHORTEST_PART)
+    .reduce((rest, piece) => rest.replaceAll(piece, '*'.repeat(piece.length)), summary);
 }
 
 function withBytes(row: TraceRow, bytes: string): TraceRow {
