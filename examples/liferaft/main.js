@@ -1,6 +1,6 @@
 // liferaft with its own log, over memdown in place of the native leveldown.
 import Raft from 'liferaft';
-import Log from 'liferaft/log';
+import Log from 'liferaft/log.js';
 import memdown from 'memdown';
 
 export default async function (node) {

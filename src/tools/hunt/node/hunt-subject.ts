@@ -280,7 +280,8 @@ export function withReplay(diagnostics: readonly Diagnostic[], artifact: string 
       ? {
           ...each,
           message: inBothForms(
-            () => `${each.message}. To see that seed: ${invocation.program} replay ${quoted(artifact)}`,
+            () =>
+              `${each.message.replace(/\.$/, '')}. To see that seed: ${invocation.program} replay ${quoted(artifact)}`,
           ),
         }
       : each,
