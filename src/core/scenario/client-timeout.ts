@@ -1,6 +1,6 @@
 import type { Microseconds } from '../sim/message.ts';
 import type { ClientsPlan } from '../workloads/workload.ts';
-import { type Cluster, Distances } from './distances.ts';
+import { type Cluster, Distances, type Site } from './distances.ts';
 import { defaultOf } from './fields/leaf.ts';
 import { CLIENT_FIELDS } from './fields/table.ts';
 import type { Scenario } from './scenario.ts';
@@ -27,7 +27,7 @@ export function withFittedTimeout(
   const timeoutOf = (client: string, server: string) =>
     Math.round(Math.max(leastUs, ROUND_TRIPS * Math.max(betweenServersUs, distances.ofRequestUs(client, server))));
   const bySite = <Value>(nodes: readonly string[], compute: (name: string) => Value) => {
-    const known = new Map<string, Value>();
+    const known = new Map<Site, Value>();
     return nodes.map((name) => known.getOrInsertComputed(distances.siteOf(name), () => compute(name)));
   };
   const servers = cluster.nodes.map(({ name }) => name);

@@ -1,12 +1,16 @@
 // Computes the mean round trips that a scenario's servers and clients wait for. Faults do not count.
 import { majorityOf } from '../protocol/quorum.ts';
 import type { Microseconds } from '../sim/message.ts';
+import type { LinkOptions } from '../sim/network/link.ts';
 import { answerOf } from './answers.ts';
 import { linkOptions } from './link-options.ts';
 import type { Scenario } from './scenario.ts';
 import { drawnFrom, rolesPlayed } from './sections/topology.ts';
 
 export type Cluster = Pick<Scenario, 'protocol' | 'options' | 'nodes' | 'network'>;
+
+/** Numbers the groups of nodes that have the same latencies. */
+export type Site = number;
 
 export class Distances {
   /** The number of replicas that a response needs, including the one that responds. */
@@ -16,13 +20,18 @@ export class Distances {
   /** The servers that are no replicas, such as a view service. */
   private readonly services: readonly string[];
   /** Nodes that the same rules name have the same latencies, so one of them stands for all in a large cluster. */
-  private readonly sites = new Map<string, string>();
-  private readonly roundTripsUs = new Map<string, Microseconds>();
+  private readonly firstOfSite: string[] = [];
+  private readonly sitesByName = new Map<string, Site>();
+  private readonly sitesByRules = new Map<string, Site>();
+  private readonly linkOf: (from: Site, to: Site) => LinkOptions;
+  /** Indexed by both sites, and filled on demand. */
+  private readonly roundTripsUs: Microseconds[][] = [];
 
   constructor(cluster: Cluster) {
     const { protocol, nodes } = cluster;
     const replicas = new Set(drawnFrom({ protocol, servers: nodes }));
     this.cluster = cluster;
+    this.linkOf = linkOptions(cluster, this.firstOfSite, Number.POSITIVE_INFINITY);
     this.replicas = [...replicas].map(({ name }) => name);
     this.services = nodes.filter((node) => !replicas.has(node)).map(({ name }) => name);
     this.quorum = Math.min(quorumOf(cluster, replicas.size), replicas.size);
@@ -41,12 +50,18 @@ export class Distances {
     return this.slowestAmongUs([client, server, ...this.quorumNear(server, this.replicas)]);
   }
 
-  /** Returns a key that nodes share if they have the same latencies. */
-  siteOf(name: string): string {
-    return this.sites.getOrInsertComputed(name, () => {
-      const { links, between = [] } = this.cluster.network;
-      return [...between, ...links].map(({ from, to }) => [from?.includes(name), to?.includes(name)]).join();
-    });
+  siteOf(name: string): Site {
+    return this.sitesByName.get(name) ?? this.addNode(name);
+  }
+
+  private addNode(name: string): Site {
+    const { links, between = [] } = this.cluster.network;
+    const rules = [...between, ...links].map(({ from, to }) => `${from?.includes(name)} ${to?.includes(name)}`).join();
+    const site = this.sitesByRules.getOrInsert(rules, this.firstOfSite.length);
+    this.firstOfSite[site] ??= name;
+    this.roundTripsUs[site] ??= [];
+    this.sitesByName.set(name, site);
+    return site;
   }
 
   /** It is 0 for a loss that the protocol does not survive with any timeout. */
@@ -81,26 +96,29 @@ export class Distances {
   }
 
   private slowestAmongUs(names: readonly string[]): Microseconds {
-    // The second node of a site stands for the links within that site.
-    const sample = [...this.bySite([...new Set(names)])].flatMap((members) => members.slice(0, 2));
-    return Math.max(0, ...sample.map((one) => Math.max(...sample.map((other) => this.roundTripUs(one, other)))));
+    const sites = new Set<Site>();
+    let slowestUs = 0;
+    for (const name of new Set(names)) {
+      const site = this.siteOf(name);
+      // The second node of a site also meets its own site here.
+      for (const earlier of sites) slowestUs = Math.max(slowestUs, this.betweenSitesUs(site, earlier));
+      sites.add(site);
+    }
+    return slowestUs;
   }
 
   private roundTripUs(one: string, other: string): Microseconds {
-    if (one === other) return 0;
-    return this.roundTripsUs.getOrInsertComputed(`${this.siteOf(one)} ${this.siteOf(other)}`, () => {
-      const ends = [one, other];
-      const linkOf = linkOptions(this.cluster, ends, ends.length);
-      return linkOf(0, 1).latency.mean + linkOf(1, 0).latency.mean;
-    });
+    return one === other ? 0 : this.betweenSitesUs(this.siteOf(one), this.siteOf(other));
+  }
+
+  private betweenSitesUs(one: Site, other: Site): Microseconds {
+    const fromOneUs = this.roundTripsUs[one]!;
+    fromOneUs[other] ??= this.linkOf(one, other).latency.mean + this.linkOf(other, one).latency.mean;
+    return fromOneUs[other];
   }
 
   private onePerSite(names: readonly string[]): readonly string[] {
-    return [...this.bySite(names)].map(([first]) => first!);
-  }
-
-  private bySite(names: readonly string[]): Iterable<readonly string[]> {
-    return Map.groupBy(names, (name) => this.siteOf(name)).values();
+    return Array.from(Map.groupBy(names, (name) => this.siteOf(name)).values(), ([first]) => first!);
   }
 }
 
