@@ -308,8 +308,10 @@ function withNamesOfWhole(text: string, place: TextKind, show: Show): string {
 function withoutHalf(text: string, { name, value }: Form, show: Show): string {
   const shown = (found: string) => show(placeholderOf(name), found);
   const word = (part: string) => delimited(part, RegExp.escape(part));
+  const shortest = Math.max(SHORTEST_HALF, Math.ceil(value.length / 2));
+  if (!text.includes(value.slice(0, shortest)) && !text.includes(value.slice(-shortest))) return text;
   let rest = text;
-  for (let length = value.length - 1; length >= Math.max(SHORTEST_HALF, value.length / 2); length--) {
+  for (let length = value.length - 1; length >= shortest; length--) {
     const [start, end] = [value.slice(0, length), value.slice(-length)];
     if (rest.includes(`${start}…`)) rest = rest.replace(new RegExp(`${word(start)}(?=…)`, 'g'), shown);
     if (rest.includes(`…${end}`)) rest = rest.replace(new RegExp(`(?<=…)${word(end)}`, 'g'), shown);
