@@ -70,7 +70,7 @@ export function outcomeOfSweep(
   onProgress?: (fraction: number) => void,
 ): SweepOutcome {
   try {
-    return described(sweep(request, custom, onProgress));
+    return described(sweep(request, custom, { onProgress }));
   } catch (error) {
     if (error instanceof InvalidScenario) return { problems: error.message, firstProblem: error.firstError };
     if (error instanceof UsageError) return { problems: error.message, firstProblem: error.message };

@@ -215,7 +215,8 @@ class Checker {
     const { line, value, answers, wrongAnswers } = exercise;
     const passes = (text: string) => {
       try {
-        return { ...examine({ text: solved(exercise, text) }, this.custom), isInvalid: false };
+        // One failing seed decides, and a seed that never recovers takes long.
+        return { ...examine({ text: solved(exercise, text) }, this.custom, { maxFailures: 1 }), isInvalid: false };
       } catch (error) {
         return { isSolved: false, isInvalid: true, reasons: [(error as Error).message] };
       }

@@ -4,7 +4,7 @@ import type { ScenarioText } from '../../core/scenario/text/scenario-text.ts';
 import { commandVerdict } from '../../core/verdicts/verdicts.ts';
 import { diagnosticText } from '../../report/terminal/verdict.ts';
 import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.ts';
-import { sweep } from './sweep.ts';
+import { type SweepOptions, sweep } from './sweep.ts';
 import { LESSON_FILE } from './witness.ts';
 
 /** The combined result of running every seed and variant of an exercise. */
@@ -20,8 +20,8 @@ export interface Mark {
 }
 
 /** @throws Error if the scenario is invalid or has too many seeds */
-export function examine(source: ScenarioText, custom?: ProtocolDefinition): Mark {
-  return markOf(sweep({ file: LESSON_FILE, ...source }, custom));
+export function examine(source: ScenarioText, custom?: ProtocolDefinition, options?: SweepOptions): Mark {
+  return markOf(sweep({ file: LESSON_FILE, ...source }, custom, options));
 }
 
 export function markOf(results: readonly ScenarioResult[]): Mark {

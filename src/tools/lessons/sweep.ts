@@ -14,6 +14,12 @@ import { scenariosIn } from './witness.ts';
 /** The maximum number of seeds per variant. A page keeps the result of every run in memory. */
 const MOST_SEEDS = 500;
 
+export interface SweepOptions {
+  readonly onProgress?: (fraction: number) => void;
+  /** The number of failing seeds after which the sweep stops. */
+  readonly maxFailures?: number;
+}
+
 /**
  * Runs all seeds of all variants in this thread, with the reruns and the collector that `splitbrain run` uses.
  *
@@ -22,7 +28,7 @@ const MOST_SEEDS = 500;
 export function sweep(
   input: LayersInput,
   custom?: ProtocolDefinition,
-  onProgress: (fraction: number) => void = () => {},
+  { onProgress, maxFailures = Number.POSITIVE_INFINITY }: SweepOptions = {},
 ): readonly ScenarioResult[] {
   const scenarios = scenariosIn(input, custom);
   if (scenarios.some(({ find }) => find !== undefined))
@@ -33,17 +39,14 @@ export function sweep(
     throw new UsageError(`The scenario has ${most} seeds. Choose at most ${MOST_SEEDS}, or use splitbrain run.`);
   const total = counts.reduce((sum, count) => sum + count, 0);
   const jobs = scenarios.map((scenario) => ({ scenario, seeds: selectSeeds(scenario.run.seeds, {}) }));
-  const collector = new Collector(jobs, {
-    maxFailures: Number.POSITIVE_INFINITY,
-    fewerWillDo: () => false,
-  });
+  const collector = new Collector(jobs, { maxFailures, fewerWillDo: () => false });
   for (const [index, { scenario, seeds }] of jobs.entries()) {
     const planned = { scenario, seeds, isUserCode: custom !== undefined, strict: false, checkDeterminism: false };
     for (const seed of eachSeed(seeds.ranges)) {
       if (collector.isDone) break;
       const outcome = withoutPause(runOne(scenario, seed, planned));
       collector.take(index, withoutPause(withReruns(outcome, scenario, planReruns([seed], planned)[seed]!)));
-      onProgress(collector.seedsRun / total);
+      onProgress?.(collector.seedsRun / total);
     }
   }
   collector.end();
