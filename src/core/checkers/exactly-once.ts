@@ -3,7 +3,7 @@ import type { Listener } from '../sim/listening/listener.ts';
 import type { Observations } from '../sim/listening/observation.ts';
 import type { NodeId } from '../sim/message.ts';
 import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.ts';
-import { SEQUENCES } from '../workloads/history.ts';
+import { commandId, SEQUENCES } from '../workloads/history.ts';
 import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.ts';
 import { commandName } from './state-machine-safety.ts';
 
@@ -63,7 +63,7 @@ class ExactlyOnce implements Listener, ApplyChecker {
 
   checkApply(node: NodeId, { index, session, sequence, duplicate }: Observations['apply']): void {
     this.events += 1;
-    const command = session * SEQUENCES + sequence;
+    const command = commandId(session, sequence);
     const before = this.commands[index];
     if (before !== undefined && before !== command) this.forget(before, index);
     this.commands[index] = command;

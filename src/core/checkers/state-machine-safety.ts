@@ -3,7 +3,7 @@ import { canonicalText } from '../models/json.ts';
 import type { Observations } from '../sim/listening/observation.ts';
 import type { NodeId } from '../sim/message.ts';
 import { AppliedCommands, type ApplyChecker } from '../workloads/applied-commands.ts';
-import { SEQUENCES } from '../workloads/history.ts';
+import { commandId, SEQUENCES } from '../workloads/history.ts';
 import type { PropertyContext, PropertyDefinition } from './property.ts';
 import { reportViolation } from './property.ts';
 
@@ -39,7 +39,7 @@ class StateMachineSafety implements ApplyChecker {
       this.checkContent(node, index, typeof content === 'string' ? content : canonicalText(content));
       return;
     }
-    const command = session * SEQUENCES + sequence;
+    const command = commandId(session, sequence);
     for (let next = this.nodes.length; next <= index; next += 1) {
       this.nodes.push(NONE);
       this.commands.push(0);

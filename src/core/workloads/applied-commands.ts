@@ -4,7 +4,7 @@ import type { Listener } from '../sim/listening/listener.ts';
 import type { Observations } from '../sim/listening/observation.ts';
 import type { NodeId } from '../sim/message.ts';
 import type { World } from '../sim/world.ts';
-import { SEQUENCES } from './history.ts';
+import { commandId } from './history.ts';
 
 /**
  * The maximum distance between a command's position in the order of responses and its position in the log. If the
@@ -42,7 +42,7 @@ export interface ApplyChecker {
 export class AppliedCommands implements Listener {
   /** True if any server reports the commands that it applies. */
   hasApplications = false;
-  /** The first command applied at each index, encoded as `session * SEQUENCES + sequence`. */
+  /** The first command applied at each index, encoded by `commandId`. */
   readonly order = new Column(Float64Array);
   private readonly world: World;
   private readonly checkers: ApplyChecker[] = [];
@@ -76,7 +76,7 @@ export class AppliedCommands implements Listener {
 
   onApply(node: NodeId, observation: Observations['apply']): void {
     const { index, session, sequence, duplicate } = observation;
-    const command = session * SEQUENCES + sequence;
+    const command = commandId(session, sequence);
     const applied = this.applied[node]!;
     const isKnown = index < this.order.length && this.order.at(index) === command;
     if (isKnown && !duplicate && !this.isDisputed && (this.retries.size === 0 || !this.retries.has(index))) {
@@ -162,7 +162,7 @@ export class AppliedCommands implements Listener {
     let place = 0;
     const lost: Command[] = [];
     for (const each of commands) {
-      const command = each.process * SEQUENCES + each.sequence;
+      const command = commandId(each.process, each.sequence);
       if (held === null) {
         const next = indexIn(live[0], command, Math.max(0, place - OUT_OF_PLACE));
         if (next >= 0) {
@@ -214,7 +214,7 @@ function agreeing(applied: Sequence, leader: Sequence | undefined): Sequence {
 function addCommandsIn(entry: unknown, held: Set<number>): void {
   if (typeof entry !== 'object' || entry === null) return;
   const { session, sequence } = entry as { readonly session?: unknown; readonly sequence?: unknown };
-  if (typeof session === 'number' && typeof sequence === 'number') held.add(session * SEQUENCES + sequence);
+  if (typeof session === 'number' && typeof sequence === 'number') held.add(commandId(session, sequence));
   else for (const part of Object.values(entry)) addCommandsIn(part, held);
 }
 

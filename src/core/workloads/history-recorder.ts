@@ -5,7 +5,7 @@ import type { Observations } from '../sim/listening/observation.ts';
 import type { NodeId } from '../sim/message.ts';
 import { NameTable } from '../sim/name-table.ts';
 import type { World } from '../sim/world.ts';
-import { type History, type HistoryEvent, SEQUENCES } from './history.ts';
+import { commandId, type History, type HistoryEvent } from './history.ts';
 
 interface TimedResponse extends Pick<SecondResponse, 'outcome' | 'value'> {
   readonly atUs: number;
@@ -214,7 +214,7 @@ export class HistoryRecorder implements Listener, History {
 
   /** A server that replays its log may answer every old request again after each restart. */
   private isRepetition(response: SecondResponse): boolean {
-    const id = response.process * SEQUENCES + response.sequence;
+    const id = commandId(response.process, response.sequence);
     const earlier = this.secondsToOld.get(id);
     if (earlier?.outcome === response.outcome && earlier.value === response.value) return true;
     this.secondsToOld.set(id, response);
@@ -228,15 +228,15 @@ export class HistoryRecorder implements Listener, History {
   get answeredTwice(): readonly AnsweredTwice[] {
     if (this.seconds.length === 0) return [];
     const { client, process, sequence, outcome } = this.columns;
-    const repeated = new Set(this.seconds.map((second) => second.process * SEQUENCES + second.sequence));
+    const repeated = new Set(this.seconds.map((second) => commandId(second.process, second.sequence)));
     const ended = new Map<number, number>();
     for (let operation = 0; operation < outcome.length; operation += 1) {
-      const id = process.at(operation) * SEQUENCES + sequence.at(operation);
+      const id = commandId(process.at(operation), sequence.at(operation));
       const hasEnded = outcome.at(operation) === OK || outcome.at(operation) === FAIL;
       if (hasEnded && repeated.has(id)) ended.set(id, operation);
     }
     return this.seconds.flatMap((second) => {
-      const operation = ended.get(second.process * SEQUENCES + second.sequence);
+      const operation = ended.get(commandId(second.process, second.sequence));
       if (operation === undefined) return [];
       const { type, value, timeUs: atUs } = this.eventOf(-1 - operation);
       // A response that precedes its request is meant for another one.

@@ -2,10 +2,14 @@ import { instant } from '../base/text/quantities.ts';
 import type { Microseconds } from '../sim/message.ts';
 
 /**
- * The multiplier that encodes a command as the single number `session * SEQUENCES + sequence`. Sequence numbers stay
- * far below this value, and session numbers stay far below 2³³.
+ * The multiplier of `commandId`. Sequence numbers stay far below this value, and session numbers stay far below 2³³.
  */
 export const SEQUENCES = 2 ** 20;
+
+/** Encodes a command as one number, which is a much cheaper key than a string. */
+export function commandId(session: number, sequence: number): number {
+  return session * SEQUENCES + sequence;
+}
 
 /** One line of a client history, as `--history` writes it and `check` reads it. */
 export interface HistoryEvent {

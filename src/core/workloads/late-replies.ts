@@ -4,7 +4,7 @@ import type { LateResponse } from '../sim/listening/listener.ts';
 import type { Microseconds, NodeId } from '../sim/message.ts';
 import type { Host } from '../sim/node.ts';
 import type { Tally } from '../sim/tally.ts';
-import { SEQUENCES } from './history.ts';
+import { commandId } from './history.ts';
 
 /** The number of late responses that triggers the warning. A few late responses are normal while a cluster starts. */
 const MANY = 10;
@@ -67,7 +67,7 @@ export function reportSecondResponse({ session: process, sequence, result }: Rep
 }
 
 function keyOf({ session, sequence }: RequestId): number {
-  return session * SEQUENCES + sequence;
+  return commandId(session, sequence);
 }
 
 /** Detects a client timeout that is shorter than the round trip, which makes a correct server look unresponsive. */

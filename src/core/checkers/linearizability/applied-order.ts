@@ -25,7 +25,7 @@ export class AppliedOrderProof {
    * inserted. The order must contain every completed update, respect real-time order, and produce the recorded results.
    * A false result proves nothing.
    *
-   * @param order commands encoded as `session * SEQUENCES + sequence`, where the session is the client's process and
+   * @param order commands encoded by `commandId`, where the session is the client's process and
    * sequences start at 1
    * @param hasOnlyGrown true if the history is the object of the previous call, and events have only been appended
    */

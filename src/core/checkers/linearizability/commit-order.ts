@@ -2,7 +2,7 @@ import type { Model } from '../../models/model.ts';
 import type { Hears, Listener } from '../../sim/listening/listener.ts';
 import type { Observations } from '../../sim/listening/observation.ts';
 import type { NodeId } from '../../sim/message.ts';
-import { SEQUENCES } from '../../workloads/history.ts';
+import { commandId } from '../../workloads/history.ts';
 
 interface Begun {
   readonly transaction: string;
@@ -20,7 +20,7 @@ interface Decided {
  * order is a linearization. Reads are left out, because they may release their locks before the decision.
  */
 export class CommitOrder implements Listener, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided> {
-  /** Commands, encoded as `session * SEQUENCES + sequence`. */
+  /** Commands, encoded by `commandId`. */
   readonly order: number[] = [];
   private readonly model: Model;
   private readonly updates = new Set<number>();
@@ -31,12 +31,12 @@ export class CommitOrder implements Listener, Hears<'transaction:begun', Begun>,
   }
 
   onInvoke(_client: NodeId, { process, sequence, f }: Observations['invoke']): void {
-    if (this.model.operations[f]?.readOnly !== true) this.updates.add(process * SEQUENCES + sequence);
+    if (this.model.operations[f]?.readOnly !== true) this.updates.add(commandId(process, sequence));
   }
 
   onTransactionBegun(_coordinator: NodeId, { transaction, session, sequence }: Begun): void {
     if (session === undefined || sequence === undefined) return;
-    const command = session * SEQUENCES + sequence;
+    const command = commandId(session, sequence);
     if (this.updates.has(command)) this.undecided.set(transaction, command);
   }
 

@@ -3,7 +3,7 @@ import type { Json } from '../../models/model.ts';
 import type { Listener } from '../../sim/listening/listener.ts';
 import type { Observations } from '../../sim/listening/observation.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
-import { SEQUENCES } from '../../workloads/history.ts';
+import { commandId } from '../../workloads/history.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import type { Service } from './service.ts';
 
@@ -46,5 +46,5 @@ export class SetReads implements Listener {
 }
 
 function idOf({ process, sequence }: Pick<ClientOperation, 'process' | 'sequence'>): number {
-  return process * SEQUENCES + sequence;
+  return commandId(process, sequence);
 }

@@ -75,9 +75,9 @@ interface Wait {
 
 class Doubts implements Listener, Meter {
   private readonly world: World;
-  private readonly open = new Map<string, Doubt>();
-  /** A program may repeat its vote after the decision, as when it replays its log. */
-  private readonly decided = new Set<string>();
+  private readonly open = new Set<Doubt>();
+  /** By transaction and node. A decision is kept, because a program may repeat its vote, as when it replays its log. */
+  private readonly known = new Map<string, (Doubt | 'decided')[]>();
   private readonly finished: Wait[] = [];
 
   constructor(world: World) {
@@ -95,35 +95,42 @@ class Doubts implements Listener, Meter {
   }
 
   onTransactionDoubted(node: NodeId, { transaction }: OfTransaction): void {
-    const doubt = this.open.get(keyOf(node, transaction));
-    if (doubt === undefined) return;
+    const doubt = this.nodesOf(transaction)[node];
+    if (typeof doubt !== 'object') return;
     doubt.state = 'asked';
     doubt.hasAsked = true;
   }
 
   onCrash(node: NodeId): void {
-    for (const doubt of this.open.values()) if (doubt.node === node && doubt.state !== 'reported') doubt.state = 'lost';
+    for (const doubt of this.open) if (doubt.node === node && doubt.state !== 'reported') doubt.state = 'lost';
   }
 
   onTransactionDecided(node: NodeId, { transaction }: OfTransaction): void {
-    const key = keyOf(node, transaction);
-    const doubt = this.open.get(key);
-    if (doubt !== undefined) this.finished.push(waitOf(doubt, this.world.now(), true));
-    this.open.delete(key);
-    this.decided.add(key);
+    const nodes = this.nodesOf(transaction);
+    const doubt = nodes[node];
+    nodes[node] = 'decided';
+    if (typeof doubt !== 'object') return;
+    this.finished.push(waitOf(doubt, this.world.now(), true));
+    this.open.delete(doubt);
   }
 
   private begin(node: NodeId, transaction: string, state: Doubt['state']): void {
-    const key = keyOf(node, transaction);
-    if (!this.open.has(key) && !this.decided.has(key))
-      this.open.set(key, { node, sinceUs: this.world.now(), state, hasAsked: false });
+    const nodes = this.nodesOf(transaction);
+    if (nodes[node] !== undefined) return;
+    const doubt = { node, sinceUs: this.world.now(), state, hasAsked: false };
+    nodes[node] = doubt;
+    this.open.add(doubt);
+  }
+
+  private nodesOf(transaction: string): (Doubt | 'decided')[] {
+    return this.known.getOrInsertComputed(String(transaction), () => new Array(this.world.servers.length));
   }
 
   samples({ endUs, timeline, service }: MeasuredRun) {
     const longest = longestOf(this.finished);
     const longestUs = longest?.lengthUs ?? 0;
     const usualUs = Math.min(UNUSUAL_FACTOR * longestUs, service.rule.outageThresholdUs);
-    const unfinished = [...this.open.values()]
+    const unfinished = [...this.open]
       .filter(({ node, state }) => state !== 'lost' && !this.world.isDown(node))
       .filter(({ state, sinceUs }) => state === 'asked' || endUs - sinceUs > usualUs)
       .map((doubt) => waitOf(doubt, endUs, false));
@@ -170,8 +177,4 @@ function longestOf(waits: readonly Wait[]): Wait | undefined {
 
 function sampleOf({ sinceUs, lengthUs }: Wait, isFinished: boolean, fault: number | null): Sample {
   return periodSample({ fromUs: sinceUs, untilUs: sinceUs + lengthUs }, fault, isFinished);
-}
-
-function keyOf(node: NodeId, transaction: string): string {
-  return `${node} ${transaction}`;
 }

@@ -1,6 +1,6 @@
 import type { Begun, Decided } from '../../checkers/atomic-commit.ts';
 import type { NodeId } from '../../sim/message.ts';
-import { SEQUENCES } from '../../workloads/history.ts';
+import { commandId } from '../../workloads/history.ts';
 import type { ClientOperation } from '../../workloads/history-recorder.ts';
 
 /** Finds the operations that the data model refused, such as overdrafts. Their clients see only an abort. */
@@ -10,7 +10,7 @@ export class Refusals {
   private readonly refused = new Set<number>();
 
   onTransactionBegun(_coordinator: NodeId, { transaction, session, sequence }: Begun): void {
-    this.undecided.set(transaction, session * SEQUENCES + sequence);
+    this.undecided.set(transaction, commandId(session, sequence));
   }
 
   onTransactionDecided(_node: NodeId, { transaction, refused }: Decided): void {
@@ -20,6 +20,6 @@ export class Refusals {
   }
 
   has({ process, sequence }: ClientOperation): boolean {
-    return this.refused.has(process * SEQUENCES + sequence);
+    return this.refused.has(commandId(process, sequence));
   }
 }

@@ -3,6 +3,7 @@ import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../
 import type { Listener } from '../../../core/sim/listening/listener.ts';
 import type { Observations } from '../../../core/sim/listening/observation.ts';
 import type { Message, NodeId } from '../../../core/sim/message.ts';
+import { commandId } from '../../../core/workloads/history.ts';
 import type { ClientOperation } from '../../../core/workloads/history-recorder.ts';
 import type { OfTransaction } from './observations.ts';
 
@@ -30,14 +31,14 @@ const OF_MESSAGE: Readonly<Record<string, Reason>> = { 'order-outdated': 'restar
 /** Gives each abort that a client receives the reason of the first node that aborted the transaction. */
 class AbortReasons implements Listener {
   /** The latest transaction of each command. */
-  private readonly transactions = new Map<string, string>();
+  private readonly transactions = new Map<number, string>();
   private readonly reasons = new Map<string, Reason>();
-  private readonly failures = new Map<string, Reason>();
+  private readonly failures = new Map<number, Reason>();
   private marked: Reason | undefined;
   private delivered: Message | null = null;
 
   onTransactionBegun(_coordinator: NodeId, { transaction, session, sequence }: Begun): void {
-    this.transactions.set(`${session} ${sequence}`, transaction);
+    this.transactions.set(commandId(session, sequence), transaction);
   }
 
   onDeliver(_from: NodeId, _to: NodeId, message: Message): void {
@@ -56,7 +57,7 @@ class AbortReasons implements Listener {
   }
 
   onFail(_client: NodeId, { process, sequence }: Observations['fail']): void {
-    const operation = `${process} ${sequence}`;
+    const operation = commandId(process, sequence);
     this.failures.set(operation, this.reasons.get(this.transactions.get(operation) ?? '') ?? 'other');
   }
 
@@ -66,7 +67,7 @@ class AbortReasons implements Listener {
 
   samples({ window }: MeasuredRun) {
     const reasonOf = ({ outcome, process, sequence }: ClientOperation) =>
-      outcome === 'fail' ? this.failures.get(`${process} ${sequence}`) : undefined;
+      outcome === 'fail' ? this.failures.get(commandId(process, sequence)) : undefined;
     const fractions = Object.keys(reasons).map((reason) => {
       const fraction = window.fractionOf((operation) => reasonOf(operation) === reason);
       return [`abort-rate.${reason}`, fraction === null ? [] : [fraction]];

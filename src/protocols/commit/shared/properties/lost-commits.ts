@@ -2,6 +2,7 @@ import type { TransactionId } from '../../../../core/checkers/atomic-commit.ts';
 import type { Losses } from '../../../../core/metrics/measured-protocol.ts';
 import type { Message, NodeId } from '../../../../core/sim/message.ts';
 import type { World } from '../../../../core/sim/world.ts';
+import { commandId } from '../../../../core/workloads/history.ts';
 import type { CommitMessage } from '../messages.ts';
 import type { ParticipantRecord } from '../records.ts';
 
@@ -13,7 +14,7 @@ import type { ParticipantRecord } from '../records.ts';
 export class LostCommits implements Losses {
   private readonly world: World;
   /** For each participant, the commands that asked it to write. */
-  private readonly asked = new Map<NodeId, Set<string>>();
+  private readonly asked = new Map<NodeId, Set<number>>();
 
   constructor(world: World) {
     this.world = world;
@@ -22,28 +23,24 @@ export class LostCommits implements Losses {
   onSend(_from: NodeId, to: NodeId, message: Message): void {
     const sent = message as CommitMessage;
     if (sent.type !== 'Execute' || Object.keys(sent.changes).length === 0) return;
-    this.asked.getOrInsertComputed(to, () => new Set<string>()).add(commandOf(sent.session, sent.sequence));
+    this.asked.getOrInsertComputed(to, () => new Set<number>()).add(commandId(sent.session, sent.sequence));
   }
 
   countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number {
     const writers = [...this.asked].map(([participant, asked]) => ({ asked, kept: this.keptBy(participant) }));
-    const isLost = (command: string) => writers.some(({ asked, kept }) => asked.has(command) && !kept.has(command));
-    return commands.filter(({ process, sequence }) => isLost(commandOf(process, sequence))).length;
+    const isLost = (command: number) => writers.some(({ asked, kept }) => asked.has(command) && !kept.has(command));
+    return commands.filter(({ process, sequence }) => isLost(commandId(process, sequence))).length;
   }
 
   /** Returns the commands whose writes a participant has logged, and has not aborted. */
-  private keptBy(participant: NodeId): ReadonlySet<string> {
+  private keptBy(participant: NodeId): ReadonlySet<number> {
     const log = this.world.diskOf(participant).log<ParticipantRecord>('log');
-    const kept = new Map<TransactionId, string>();
+    const kept = new Map<TransactionId, number>();
     for (let index = log.firstIndex; index <= log.length; index += 1) {
       const entry = log.at(index)!;
       if (entry.record === 'abort') kept.delete(entry.transaction);
-      else if ('writes' in entry) kept.set(entry.transaction, commandOf(entry.session, entry.sequence));
+      else if ('writes' in entry) kept.set(entry.transaction, commandId(entry.session, entry.sequence));
     }
     return new Set(kept.values());
   }
-}
-
-function commandOf(session: number, sequence: number): string {
-  return `${session} ${sequence}`;
 }
