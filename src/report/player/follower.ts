@@ -72,6 +72,8 @@ export class Follower {
   private readonly progress: Record<string, Record<'nextIndex' | 'matchIndex', Recording<number | null>>> = {};
   private readonly cells: (Recording<number> | null)[] = [];
   private readonly entries = new Dictionary<EntryLabel>();
+  /** The stored entries that their cells are known to show, by index. */
+  private readonly reloaded = new Map<number, unknown>();
   private observedCommit = 0;
   private isDiskChanged = true;
   /** True after a crash or restart. Either event can change the stored data without a trace row for each change. */
@@ -130,6 +132,7 @@ export class Follower {
   private onSnapshot(count: number, last: number): void {
     const committed = this.committed.values.at(-1) ?? 0;
     for (const cell of this.cells.slice(committed, last)) cell?.set(count, -1);
+    this.reloaded.clear();
     this.observedCommit = last;
     this.prefix.onSnapshot(last);
   }
@@ -206,9 +209,7 @@ export class Follower {
       this.length.set(row, log.length);
       this.durable.set(row, log.survivingLength);
       this.first.set(row, log.firstIndex);
-      for (let index = log.firstIndex; this.isLogReplaced && index <= log.length; index += 1) {
-        this.setEntry(row, index, this.names.within(log.at(index)));
-      }
+      if (this.isLogReplaced) this.reloadLog(row, log);
     }
     for (const { name, key, track } of this.isLogReplaced ? (this.stored?.values() ?? []) : []) {
       // After a restart, the node may already have overwritten what survived the crash.
@@ -217,6 +218,16 @@ export class Follower {
     }
     this.isDiskChanged = false;
     this.isLogReplaced = false;
+  }
+
+  /** Most entries are the same as after the previous crash or restart, and labelling them again would be slow. */
+  private reloadLog(row: number, log: StoredLog<unknown>): void {
+    for (let index = log.firstIndex; index <= log.length; index += 1) {
+      const entry = log.at(index);
+      if (this.reloaded.has(index) && this.reloaded.get(index) === entry) continue;
+      this.setEntry(row, index, this.names.within(entry));
+      this.reloaded.set(index, entry);
+    }
   }
 
   private currentValue(name: string, key: string | number | undefined): unknown {
@@ -272,6 +283,7 @@ export class Follower {
 
   private setEntry(row: number, index: number, entry: unknown): void {
     const label = this.painter.entry(entry);
+    this.reloaded.delete(index);
     this.prefix.onEntry(index, entry);
     while (this.cells.length < index) this.cells.push(null);
     this.cells[index - 1] ??= new Recording();
