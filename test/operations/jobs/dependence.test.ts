@@ -3,6 +3,7 @@ import { runSeed } from '../../../src/core/runner/run.ts';
 import { withoutPause } from '../../../src/core/runner/turns.ts';
 import { documentOf, loadScenarios } from '../../../src/core/scenario/index.ts';
 import { defaultRegistry } from '../../../src/operations/default-registry.ts';
+import { checkingOnly } from '../../../src/operations/jobs/checking-only.ts';
 import { findDependence, UNKNOWN } from '../../../src/operations/jobs/shrink/decisive.ts';
 import { Trial } from '../../../src/operations/jobs/shrink/trial.ts';
 
@@ -47,6 +48,25 @@ describe('the search for the faults that a failure needs', () => {
     // These lengths allow six and five reruns, and nine faults need at least three steps of bisection.
     expect(withoutPause(search(333_000)).needs?.faults).toMatchObject([{ verb: 'restore' }]);
     expect(withoutPause(search(400_000))).toBe(UNKNOWN);
-    expect(turnsOf(search(400_000))).toBe(turnsOf(trial().attempt({ ...plan.document, faults: [] }, [1])));
+    const wanted = ran.result.violations[0]!;
+    const single = new Trial({ ...plan, wanted, withNeededChecks: (candidate) => checkingOnly(candidate, wanted) });
+    expect(turnsOf(search(400_000))).toBe(turnsOf(single.attempt({ ...plan.document, faults: [] }, [1])));
+  });
+});
+
+describe('a rerun that checks only the violated property', () => {
+  const { plan, ran } = failingRun();
+  const first = ran.result.violations[0]!;
+
+  it('has the same events and the same violation', () => {
+    const { result } = runSeed(checkingOnly(plan.scenario, first), 1, { record: true });
+    expect(ran.result.violations.length).toBeGreaterThan(1);
+    expect(result.violations).toEqual([first]);
+    expect(result.hash).toBe(ran.result.hash);
+  });
+
+  it('keeps every property for a stall, or for a violation in the extra time', () => {
+    expect(checkingOnly(plan.scenario, { ...first, kind: 'liveness' })).toBe(plan.scenario);
+    expect(checkingOnly(plan.scenario, { ...first, atUs: 22_000_000 })).toBe(plan.scenario);
   });
 });

@@ -5,6 +5,7 @@ import { notationOf } from '../../../report/counterexample/notation.ts';
 import { prepareDiagnosis } from '../../../report/diagnosis/index.ts';
 import { fileWindowsIn } from '../../../report/processes/find-windows.ts';
 import { isLock } from '../../../report/processes/stacks.ts';
+import { checkingOnly } from '../checking-only.ts';
 import type { Job } from '../job.ts';
 import { hasStacks, stacksAt } from '../programs/inspect.ts';
 import { findWeakestCrash } from '../programs/weakest-crash.ts';
@@ -28,7 +29,7 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
     if (explanation !== null) yield presentable(explanation) as Explanation;
     return;
   }
-  const again = yield* runSeedInterruptibly(scenario, first.seed, {
+  const again = yield* runSeedInterruptibly(checkingOnly(scenario, first.violation), first.seed, {
     strict,
     // A metric matters only if it has thrown the exception.
     withoutMetrics: first.violation.property !== 'exception',

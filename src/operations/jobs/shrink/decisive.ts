@@ -13,6 +13,7 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { valueInWords } from '../../../report/counterexample/states.ts';
 import { entryAt } from '../../../report/faults-in-words.ts';
 import type { Decisive, Failing, NeededFault, Needs } from '../../../report/results/shrinking.ts';
+import { checkingOnly } from '../checking-only.ts';
 import { DISTURBANCES, faultsOf } from './passes.ts';
 import { pinned } from './pin.ts';
 import { Trial, type TrialPlan } from './trial.ts';
@@ -67,13 +68,19 @@ export function* findDependence(
   const plan: TrialPlan = {
     ...{ wanted, strict, registry, file: scenario.file },
     maxRuns: runsAtMost,
+    withNeededChecks: (candidate) => checkingOnly(candidate, wanted),
     // The whole horizon would make every failing attempt many times as costly as the run.
     horizonAtUs: wanted.kind === 'liveness' ? wanted.atUs + timeLimitsOf(scenario).giveUpUs : undefined,
   };
   const trace = record?.trace ?? [];
   const schedule = pinned(document, result, trace, scenario);
   if (!(yield* mayConclude(plan, schedule, seed, runsAtMost))) return UNKNOWN;
-  const trial = new Trial(plan);
+  const trial = new Trial({
+    ...plan,
+    // A fault is decisive only if the run passes every check without it.
+    withNeededChecks: (candidate, written) =>
+      faultsOf(written).length === faultsOf(schedule).length - 1 ? candidate : checkingOnly(candidate, wanted),
+  });
   const scripted = yield* trial.attempt(schedule, [seed]);
   return scripted === null ? UNKNOWN : yield* dependenceOf(scripted, trial, { scenario, result, trace });
 }

@@ -42,6 +42,8 @@ export interface TrialPlan {
   readonly isMeasured?: boolean;
   /** Whether to refuse a candidate that runs away after its violation, unless the original scenario does so too. */
   readonly refusesRunaways?: boolean;
+  /** Returns a loaded candidate with only the checks that the search needs. Default: it keeps all its checks. */
+  readonly withNeededChecks?: (candidate: Scenario, document: Document) => Scenario;
 }
 
 interface Outcome {
@@ -103,7 +105,8 @@ export class Trial {
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
-      const run = new LiveRun(scenario, seed, this.optionsFor(scenario, endsEarly));
+      const checked = this.plan.withNeededChecks?.(scenario, document) ?? scenario;
+      const run = new LiveRun(checked, seed, this.optionsFor(scenario, endsEarly));
       yield* execute(run);
       const result = resultOfRun(run);
       this.plan.budget?.charge(result);
