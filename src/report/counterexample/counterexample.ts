@@ -45,6 +45,9 @@ const details: ReadonlySet<string> = new Set([
   ...['send', 'deliver', 'drop', 'timeout', 'cell', 'map', 'append', 'compact', 'durable', 'invoke'],
 ]);
 
+/** The common kinds of rows whose words do not depend on earlier rows. */
+const describedAlone: ReadonlySet<string> = new Set([...details, 'apply', 'commit']);
+
 /**
  * Describes each row of a trace up to `untilUs`. Later rows are skipped, because a bug that floods the network can
  * produce millions of them.
@@ -59,7 +62,7 @@ export function describeTrace(
   return rows.filter(({ timeUs }) => timeUs <= untilUs).map((row) => describer.describe(row));
 }
 
-/** Like `describeTrace`, but formats a message or a write only if its words are read. Such a row cannot be spread. */
+/** Like `describeTrace`, but formats a common row only if its words are read. Such a row cannot be spread. */
 export function describeOnDemand(
   rows: readonly TraceRow[],
   leaderRole: string | null,
@@ -71,9 +74,9 @@ export function describeOnDemand(
   return rows
     .filter(({ timeUs }) => timeUs <= untilUs)
     .map((row) => {
-      if (!details.has(row.kind) || summaryOf(row) !== null) return describer.describe(row);
+      if (!describedAlone.has(row.kind) || summaryOf(row) !== null) return describer.describe(row);
       describer.skip(row);
-      return new LazyDetail(row, words);
+      return new LazyDetail(row, describer.weigh(row), words);
     });
 }
 

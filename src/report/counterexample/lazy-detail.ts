@@ -1,17 +1,19 @@
 import type { TraceRow } from '../../core/runner/scenario-result.ts';
+import type { Weight } from './counterexample.ts';
 import { narrate, type Sentence, type Words } from './narrate.ts';
 import type { TimelineRow, Tone } from './timeline.ts';
 
-/** A low-level row that is formatted when it is first read. A report prints a few of the many rows that it searches. */
+/** A common row that is formatted when it is first read. A report prints a few of the many rows that it searches. */
 export class LazyDetail implements TimelineRow {
-  readonly weight = 'detail';
+  readonly weight: Weight;
   readonly row: TraceRow;
   readonly timeUs: number;
   readonly node: string | null;
   private readonly words: Words;
   private formatted: Sentence | undefined;
 
-  constructor(row: TraceRow, words: Words) {
+  constructor(row: TraceRow, weight: Weight, words: Words) {
+    this.weight = weight;
     this.row = row;
     this.timeUs = row.timeUs;
     this.node = row.node;
