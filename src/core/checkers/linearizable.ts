@@ -62,7 +62,7 @@ class Linearizable implements Listener {
   }
 
   private check(events: History, model: Model): void {
-    const { world, searchBudget } = this.context;
+    const { world, searchBudget, needsEvidence = false } = this.context;
     if (hasResult(events, model)) this.context.compared?.();
     // The check is repeated after the extra time. A late response replaces an earlier event.
     const hasOnlyGrown = events instanceof HistoryRecorder && !events.hasLateResponses;
@@ -79,13 +79,14 @@ class Linearizable implements Listener {
       // Clients record unknown outcomes as `info`, so a `fail` is either an abort or a rejection by the state machine.
       refusals: model.mayAbort ? 'dropped' : 'observed',
       ...(searchBudget !== undefined && { budget: searchBudget }),
+      core: needsEvidence,
       nameOf: (process) => world.nameOf(clientOf(process)),
     };
-    const { verdict, violation, undecided } = checkLinearizability(events, model, options);
+    const { verdict, violation, undecided, coreEvents } = checkLinearizability(events, model, options);
     if (violation !== null) {
       const message = model === echoModel ? wrongEcho(events, violation, options.nameOf!) : violation.message;
       this.context.violate([clientOf(violation.process)], message, violation.timeUs, () =>
-        this.conflictingEvents(events, model, options, violation).map(({ process, timeUs }) => ({
+        this.conflictingEvents(events, coreEvents, violation).map(({ process, timeUs }) => ({
           node: clientOf(process),
           atUs: timeUs,
         })),
@@ -110,22 +111,17 @@ class Linearizable implements Listener {
    */
   private conflictingEvents(
     history: History,
-    model: Model,
-    options: LinearizabilityOptions,
+    coreEvents: readonly number[] | null,
     { event, leftBy }: LinearizabilityViolation,
   ): readonly HistoryEvent[] {
-    const { coreEvents } = checkLinearizability(history, model, { ...options, core: true });
     const named = leftBy === null ? [event] : [leftBy, event];
     const core = [...new Set([...(coreEvents ?? []), ...named])].filter((each) => each <= event).sort((a, b) => a - b);
     const sides = core.map((each) => ({ each, entry: history.at(each)! }));
     const weightOf = ({ each, entry }: (typeof sides)[number]) =>
       named.includes(each) ? 2 : entry.type === 'invoke' ? 0 : 1;
+    const lastOf = new Map(sides.map(({ each, entry }) => [entry.process, each]));
     return sides
-      .filter(({ each, entry }) => {
-        return (
-          entry.type !== 'invoke' || !sides.some((other) => other.each > each && other.entry.process === entry.process)
-        );
-      })
+      .filter(({ each, entry }) => entry.type !== 'invoke' || lastOf.get(entry.process) === each)
       .toSorted((a, b) => weightOf(a) - weightOf(b))
       .slice(-SIDES_AT_MOST)
       .map(({ entry }) => entry);

@@ -67,6 +67,8 @@ export interface PropertyContext {
   readonly settleAtUs?: Microseconds | undefined;
   /** @internal The number of steps that a search may take, if it differs from the checker's default. */
   readonly searchBudget?: number | undefined;
+  /** @internal Whether the evidence of a violation will be read. */
+  readonly needsEvidence?: boolean | undefined;
   /** All client events so far, as an array that is built on first access. */
   readonly history: readonly HistoryEvent[];
   /**

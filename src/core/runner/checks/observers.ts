@@ -121,6 +121,7 @@ function checksOf({ scenario, world, record, simulation, searchBudget }: Context
     history,
     inspections: () => simulation().inspections,
     searchBudget,
+    needsEvidence: record !== false,
     hasFixedRequests: Boolean(clients.stepClients),
     finalReads: clients.commands === undefined ? finalReadsOf(clients) : [],
     settleAtUs: scenario.run.forUs,

@@ -52,6 +52,7 @@ export interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'lead
   readonly entryServers?: readonly NodeId[] | undefined;
   readonly finalReads?: readonly string[] | undefined;
   readonly searchBudget?: number | undefined;
+  readonly needsEvidence?: boolean;
   /** True if the requests come from `steps`, so that a longer run would add no evidence. */
   readonly hasFixedRequests?: boolean;
   readonly history: HistoryRecorder;
@@ -67,7 +68,7 @@ interface Reports extends Pick<CheckLog, 'record' | 'report'>, Pick<PropertyCont
 
 export function contextOf(running: RunningProperty, base: Watched, reports: Reports): PropertyContext {
   const { name } = running;
-  const { world, model, leaderRole = null, options = {}, history, searchBudget, entryServers } = base;
+  const { world, model, leaderRole = null, options = {}, history, searchBudget, needsEvidence, entryServers } = base;
   const violate: PropertyContext['violate'] = (
     nodes,
     message,
@@ -107,6 +108,7 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
     leaderRole,
     options,
     searchBudget,
+    needsEvidence,
     entryServers,
     finalReads: base.finalReads,
     settleAtUs: base.settleAtUs,
