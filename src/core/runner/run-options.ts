@@ -2,7 +2,7 @@ import type { Listener } from '../sim/listening/listener.ts';
 import type { SimulationPlan } from '../sim/simulation-plan.ts';
 import type { World } from '../sim/world.ts';
 import type { RecordedViolation } from './checks/check-log.ts';
-import type { TraceWindow } from './recording/trace-recorder.ts';
+import type { TraceWindow } from './recording/trace-window.ts';
 
 export interface RunOptions {
   /** Requires messages and writes to be JSON data, and freezes them. */

@@ -270,6 +270,8 @@ export interface Intercepted {
 export interface RunRecord {
   readonly history: readonly HistoryEvent[];
   readonly trace: readonly TraceRow[];
+  /** @internal Set if the trace lacks rows of its window. A run that records from this time has them all. */
+  readonly missingFromUs?: number;
 }
 
 /** The deadlines of one expectation before which another fault started. One that is not met is waived. */

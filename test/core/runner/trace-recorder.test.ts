@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_NARRATED_ROWS, MAX_TRACE_ROWS, TraceRecorder } from '../../../src/core/runner/recording/trace-recorder.ts';
+import { TraceRecorder } from '../../../src/core/runner/recording/trace-recorder.ts';
+import {
+  MAX_NARRATED_ROWS,
+  MAX_TRACE_ROWS,
+  type TraceWindow,
+} from '../../../src/core/runner/recording/trace-window.ts';
 import { formatTimeline, plainPainter } from '../../../src/report/index.ts';
 import { FakeWorld, id } from '../checkers/fake-world.ts';
 
@@ -36,6 +41,33 @@ describe('a trace recorded up to a violation', () => {
     expect(rows).toHaveLength(MAX_NARRATED_ROWS + 1);
     expect(rows[0]).toMatchObject({ kind: 'role', role: 'leader' });
     expect([rows[1]!.timeUs, rows.at(-1)!.timeUs]).toEqual([moment - MAX_NARRATED_ROWS + 1, moment]);
+  });
+});
+
+describe('a trace that skips the rows before its window', () => {
+  /** A timer expires every microsecond until `quietFromUs`. */
+  function recorder(quietFromUs: number, window: TraceWindow) {
+    const world = new FakeWorld();
+    const trace = new TraceRecorder(world, [], window);
+    for (world.time = 1; world.time < quietFromUs; world.time += 1) trace.onTimeout(id(0), 'Beat');
+    return trace;
+  }
+  const timesOf = ({ rows }: TraceRecorder) => rows.map(({ timeUs }) => timeUs).join();
+  const untilUs = 2 * MAX_TRACE_ROWS;
+
+  it('has the same rows, and records few others', () => {
+    const estimated = recorder(untilUs, { untilUs, fromUs: 'estimated' });
+    expect(estimated.missingFromUs).toBeNull();
+    expect(estimated.length).toBeLessThan(2 * MAX_NARRATED_ROWS);
+    expect(timesOf(estimated) === timesOf(recorder(untilUs, { untilUs }))).toBe(true);
+  });
+
+  it.each([MAX_TRACE_ROWS / 2, untilUs - MAX_NARRATED_ROWS])('says where to begin if the rows end at %i', (endUs) => {
+    const { missingFromUs } = recorder(endUs, { untilUs, fromUs: 'estimated' });
+    expect(missingFromUs).not.toBeNull();
+    const again = recorder(endUs, { untilUs, fromUs: missingFromUs! });
+    expect(again.missingFromUs).toBeNull();
+    expect(timesOf(again) === timesOf(recorder(endUs, { untilUs }))).toBe(true);
   });
 });
 

@@ -16,7 +16,9 @@ export function recordOf({ observers: { trace, history }, extraTime, endUs }: Li
 function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: HistoryRecorder): RunRecord {
   let events: RunRecord['history'] | undefined;
   const rows = until(endUs, () => trace.rows);
+  const { missingFromUs } = trace;
   return {
+    ...(missingFromUs !== null && { missingFromUs }),
     get history() {
       events ??= maskedHistory(history.eventsUntil(endUs));
       return events;

@@ -13,6 +13,7 @@ import { MessageNumbers } from './message-numbers.ts';
 import { NodeNames } from './node-names.ts';
 import { maskedRows } from './program-text.ts';
 import { withoutSplitSecrets } from './split-secrets.ts';
+import { MAX_NARRATED_ROWS, MAX_TRACE_ROWS, type TraceWindow, WindowStart } from './trace-window.ts';
 
 /** The observation fields that hold a node ID. */
 const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];
@@ -37,22 +38,6 @@ const ALWAYS_KEPT: ReadonlySet<string> = new Set([
   ...['fault', 'settle', 'role', 'configuration'],
   ...['crash', 'restart', 'pause', 'resume', 'corruption', 'disk-failure'],
 ]);
-
-/**
- * A run that produces fewer trace rows than this limit is recorded in full. For most protocols, the limit corresponds
- * to at least a minute of virtual time.
- */
-export const MAX_TRACE_ROWS = 400_000;
-/**
- * The number of discardable trace rows that are kept before the time of interest when a run is too long to record in
- * full.
- */
-export const MAX_NARRATED_ROWS = 100_000;
-
-/** Limits the recording of a long run to the events that lead up to a given time. */
-export interface TraceWindow {
-  readonly untilUs: Microseconds;
-}
 
 /**
  * What keeps a message or a written value from changing after it is recorded: the run freezes it, or all code that has
@@ -87,6 +72,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private readonly names: NodeNames;
   private kept: Row[] = [];
   private readonly window: TraceWindow | null;
+  private readonly start: WindowStart | null;
   /** When the trace reaches this number of rows, old rows are discarded. */
   private fullAt: number;
   /** Whether any trace rows have been discarded. */
@@ -124,6 +110,8 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.decoder = decoder;
     this.protection = protection;
     this.window = window;
+    // A decoder must follow each connection from its first segment.
+    this.start = window === null || decoder !== undefined ? null : new WindowStart(window);
     this.fullAt = window === null ? Number.POSITIVE_INFINITY : MAX_TRACE_ROWS;
     this.world = world;
     this.names = new NodeNames(world, [...NODE_FIELDS, ...nodeFields]);
@@ -150,13 +138,22 @@ export class TraceRecorder implements Listener, FaultWatcher {
     return this.shown;
   }
 
-  /** Whether a discardable row would only be discarded again. */
-  private get isPastWindow(): boolean {
-    return this.isCut && this.world.now() > this.window!.untilUs;
+  /** See `RunRecord`. */
+  get missingFromUs(): Microseconds | null {
+    return this.start?.missingFromUs ?? null;
+  }
+
+  /** Whether a discardable row would only be discarded again. Call this once for each such row. */
+  private skipsRow(): boolean {
+    if (this.window === null) return false;
+    const nowUs = this.world.now();
+    if (nowUs > this.window.untilUs) return this.isCut;
+    if (!this.start?.skips(nowUs)) return false;
+    this.isCut = true;
+    return true;
   }
 
   private keepRow(row: Row): void {
-    if (this.isPastWindow && !ALWAYS_KEPT.has(row.kind)) return;
     this.kept.push(row);
     if (this.kept.length >= this.fullAt) this.forget(this.window!);
   }
@@ -181,6 +178,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   onObservation(node: NodeId, observation: Observation): void {
+    if (!ALWAYS_KEPT.has(observation.kind) && this.skipsRow()) return;
     const row = new Reported(this.world.now(), this.world.nameOf(node), observation);
     this.keepRow(mayChange(observation) ? this.toRow(row) : row);
     if (observation.kind === 'crash' && observation.interruptedSync !== undefined)
@@ -213,15 +211,16 @@ export class TraceRecorder implements Listener, FaultWatcher {
 
   onSend(from: NodeId, to: NodeId, message: Message): void {
     this.sent += 1;
+    const { altered } = this;
+    this.altered = null;
+    if (this.skipsRow()) return;
     let known = this.numbers.get(to);
     if (known === undefined) {
       known = new MessageNumbers();
       this.numbers.set(to, known);
     }
-    if (!this.isPastWindow) known.add(message, this.sent);
+    known.add(message, this.sent);
     const row = this.messageRow('send', from, from, to, message, this.sent);
-    const { altered } = this;
-    this.altered = null;
     this.keepRow(altered === null ? row : { ...row, original: this.names.within(altered) });
   }
 
@@ -231,38 +230,46 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message): void {
+    if (this.skipsRow()) return;
     this.keepRow(this.messageRow('deliver', to, from, to, message, this.numbers.get(to)?.of(message)));
   }
 
   onDrop(from: NodeId, to: NodeId, message: Message, reason: DropReason): void {
+    if (this.skipsRow()) return;
     const id = this.numbers.get(to)?.of(message);
     this.keepRow({ ...this.messageRow('drop', to, from, to, message, id), reason });
   }
 
   onTimeout(node: NodeId, timer: string): void {
+    if (this.skipsRow()) return;
     const row = { timeUs: this.world.now(), kind: 'timeout', node: this.world.nameOf(node), timer };
     this.keepRow(this.isTimerOverdue?.() ? { ...row, overdue: true } : row);
   }
 
   onCell(node: NodeId, name: string, written: unknown): void {
+    if (this.skipsRow()) return;
     const value = this.names.of(name, written);
     this.keepRow({ timeUs: this.world.now(), kind: 'cell', node: this.world.nameOf(node), name, value });
   }
 
   onAppend(node: NodeId, name: string, index: number, written: unknown): void {
+    if (this.skipsRow()) return;
     const entry = this.keep(written);
     this.keepRow({ timeUs: this.world.now(), kind: 'append', node: this.world.nameOf(node), name, index, entry });
   }
 
   onTruncate(node: NodeId, name: string, length: number): void {
+    if (this.skipsRow()) return;
     this.keepRow({ timeUs: this.world.now(), kind: 'truncate', node: this.world.nameOf(node), name, length });
   }
 
   onCompact(node: NodeId, name: string, firstKept: number): void {
+    if (this.skipsRow()) return;
     this.keepRow({ timeUs: this.world.now(), kind: 'compact', node: this.world.nameOf(node), name, firstKept });
   }
 
   onMap(node: NodeId, name: string, key: string | number, written: unknown): void {
+    if (this.skipsRow()) return;
     this.keepRow({
       timeUs: this.world.now(),
       kind: 'map',
@@ -274,15 +281,18 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   onDurable(node: NodeId, writes: number): void {
+    if (this.skipsRow()) return;
     this.keepRow({ timeUs: this.world.now(), kind: 'durable', node: this.world.nameOf(node), writes });
   }
 
   onLate(client: NodeId, response: LateResponse): void {
+    if (this.skipsRow()) return;
     const value = this.keep(response.value);
     this.keepRow({ timeUs: this.world.now(), kind: 'late', node: this.world.nameOf(client), ...response, value });
   }
 
   onStderr(node: NodeId, text: string): void {
+    if (this.skipsRow()) return;
     const name = this.world.nameOf(node);
     this.keepRow({ timeUs: this.world.now(), kind: 'console:output', node: name, text, stream: 'stderr' });
   }

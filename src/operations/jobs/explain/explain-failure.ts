@@ -1,11 +1,9 @@
 import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
-import { runSeedInterruptibly } from '../../../core/runner/run.ts';
 import { presentable } from '../../../core/sim/plain-data.ts';
 import { notationOf } from '../../../report/counterexample/notation.ts';
 import { prepareDiagnosis } from '../../../report/diagnosis/index.ts';
 import { fileWindowsIn } from '../../../report/processes/find-windows.ts';
 import { isLock } from '../../../report/processes/stacks.ts';
-import { checkingOnly } from '../checking-only.ts';
 import type { Job } from '../job.ts';
 import { hasStacks, stacksAt } from '../programs/inspect.ts';
 import { findWeakestCrash } from '../programs/weakest-crash.ts';
@@ -13,6 +11,7 @@ import { inspectWindows } from '../programs/windows.ts';
 import { type Dependence, findDependence } from '../shrink/decisive.ts';
 import type { Explanation, Failure } from './failure.ts';
 import { explainMissedBound } from './missed-bound.ts';
+import { recordFailure } from './record-failure.ts';
 
 /**
  * Reruns the first failing seed with recording enabled. The job first yields the events that led to the violation. The
@@ -29,14 +28,7 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
     if (explanation !== null) yield presentable(explanation) as Explanation;
     return;
   }
-  const again = yield* runSeedInterruptibly(checkingOnly(scenario, first.violation), first.seed, {
-    strict,
-    // A metric matters only if it has thrown the exception.
-    withoutMetrics: first.violation.property !== 'exception',
-    record: { untilUs: first.violation.atUs },
-    // The first run has shown that the stall lasts, and the explanation needs only its beginning.
-    horizonAtUs: first.violation.kind === 'liveness' ? first.violation.atUs : undefined,
-  });
+  const again = yield* recordFailure(scenario, first, strict);
   const ofProperty = again.result.violations.filter(({ property }) => property === first.violation.property);
   // A stored result may have no cause.
   const found = ofProperty.find(({ cause }) => cause === first.violation.cause) ?? ofProperty[0] ?? null;
