@@ -14,6 +14,8 @@ import { filesAt, unlessBuilt } from './build-stamp.js';
 import { buildTypes } from './build-types.js';
 import { root } from './root.js';
 
+const COMMANDER = /[\\/]node_modules[\\/]commander[\\/]/;
+
 /**
  * commander imports `node:child_process` at startup, but uses it only for standalone executable subcommands. splitbrain
  * has none, so the import is replaced by an empty object.
@@ -21,8 +23,24 @@ import { root } from './root.js';
 const withoutSubprocesses = {
   name: 'without-subprocesses',
   resolveId: (name, importer = '') =>
-    name === 'node:child_process' && /[\\/]node_modules[\\/]commander[\\/]/.test(importer) ? '\0no-subprocesses' : null,
+    name === 'node:child_process' && COMMANDER.test(importer) ? '\0no-subprocesses' : null,
   load: (id) => (id === '\0no-subprocesses' ? 'export default {};' : null),
+};
+
+/**
+ * Importing a built-in module evaluates all its lazy exports, such as `process.stdin`. For commander's imports, that would
+ * take a tenth of the time of a short command.
+ */
+const withLazyBuiltins = {
+  name: 'with-lazy-builtins',
+  transform: {
+    filter: { id: COMMANDER },
+    handler: (code) =>
+      code.replace(
+        /^import (.+) from ('node:(?:process|util)');$/gm,
+        'const $1 = globalThis.process.getBuiltinModule($2);',
+      ),
+  },
 };
 
 /**
@@ -131,7 +149,7 @@ async function bundle() {
     platform: 'node',
     transform: { target: 'node26' },
     resolve: { alias: browserPackages },
-    plugins: [withoutSubprocesses, requireBuiltins],
+    plugins: [withoutSubprocesses, withLazyBuiltins, requireBuiltins],
     // Modules have no side effects, so a module whose exports are unused can be dropped.
     treeshake: { moduleSideEffects: false },
     // The library statically imports some modules that the CLI imports lazily.
