@@ -14,11 +14,11 @@ const FRUGAL = ['--optimize-for-size', '--heap-growing-percent=30', '--semi-spac
 
 /**
  * By default, V8 spends half of a short sweep on compiling code, much of which it discards when a later seed takes another
- * path. With these flags, it optimises only hot code, and only after it has seen the types of several runs. They also allow
- * more polymorphism, because protocols have more than four kinds of messages and listeners.
+ * path. With these flags, its slower compiler optimises only hot code, and only after it has seen the types of several runs.
+ * The faster one keeps its threshold, because sweeps of short seeds depend on it. The flags also allow more polymorphism,
+ * because protocols have more than four kinds of messages and listeners.
  */
 export const LESS_COMPILATION = [
-  '--invocation-count-for-maglev=1500',
   '--invocation-count-for-turbofan=50000',
   '--no-lazy-feedback-allocation',
   '--max-valid-polymorphic-map-count=10',
