@@ -98,6 +98,8 @@ describe('a secret', () => {
     [String.raw`\u0000wombat7`, '\\u0000${DB_PW}'],
     ['mysql -pwombat7', 'mysql -p${DB_PW}'],
     ['sends womba… and …mbat7', 'sends ${DB_PW}… and …${DB_PW}'],
+    ['sends womba... and ...mbat7', 'sends ${DB_PW}... and ...${DB_PW}'],
+    ['wom... awomba...', 'wom... awomba...'],
     ['wom… awomba… womba a-pwombat7', 'wom… awomba… womba a-pwombat7'],
     ['Yk8#nR3', '${ROOT_PW}'],
   ])('that is short is masked after a code or an option, and beside a cut: %j', (text, masked) => {

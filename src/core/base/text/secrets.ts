@@ -52,6 +52,7 @@ const ODD_BACKSLASHES_AT_END = /(?<!\\)(?:\\\\)*\\$/;
 const BEFORE_WORD = String.raw`\\[bfnrt]|\\(?:x|u00)[\da-fA-F]{2}|%[\dA-F]{2}|\[[\d;]*[mK]|(?<![\w-])-[A-Za-z]`;
 /** Beside an ellipsis, half of a short secret is masked, but no less than this. */
 const SHORTEST_HALF = 4;
+const ELLIPSES = ['…', '...'];
 const OMITTED = '(omitted)';
 const ASTERISK = String('*'.charCodeAt(0));
 
@@ -236,7 +237,7 @@ export function withoutOwnWords(text: string, show: Show = (placeholder) => plac
   if (!cache.hasOwnWords) return text;
   cache.matcher ??= createMatcher();
   // Such a word may be a part of a longer secret, which could no longer be found afterwards. So all are masked now.
-  const mayHaveOne = text.includes('…') || cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText);
+  const mayHaveOne = hasEllipsis(text) || cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText);
   return mayHaveOne ? withNames(text, 'program', show) : text;
 }
 
@@ -298,13 +299,17 @@ function withNamesOfWhole(text: string, place: TextKind, show: Show): string {
     .reduce((rest, form) => withoutForm(rest, form, place, show), text)
     .replace(ADJACENT_PIECES, '$1');
   const withoutLongParts = withoutCutSecrets(masked, maskingWith(cache.matcher, show));
-  if (!text.includes('…')) return withoutLongParts;
+  if (!hasEllipsis(text)) return withoutLongParts;
   return cache.matcher.shortForms
     .filter(({ isOwnText }) => !isOwnText || place === 'program')
     .reduce((rest, form) => withoutHalf(rest, form, show), withoutLongParts);
 }
 
-/** Masks the start or the end of a short secret that splitbrain has cut, if that is at least half of it. */
+function hasEllipsis(text: string): boolean {
+  return ELLIPSES.some((ellipsis) => text.includes(ellipsis));
+}
+
+/** Masks the start or the end of a short secret that has been cut, if that is at least half of it. */
 function withoutHalf(text: string, { name, value }: Form, show: Show): string {
   const shown = (found: string) => show(placeholderOf(name), found);
   const word = (part: string) => delimited(part, RegExp.escape(part));
@@ -313,8 +318,11 @@ function withoutHalf(text: string, { name, value }: Form, show: Show): string {
   let rest = text;
   for (let length = value.length - 1; length >= shortest; length--) {
     const [start, end] = [value.slice(0, length), value.slice(-length)];
-    if (rest.includes(`${start}…`)) rest = rest.replace(new RegExp(`${word(start)}(?=…)`, 'g'), shown);
-    if (rest.includes(`…${end}`)) rest = rest.replace(new RegExp(`(?<=…)${word(end)}`, 'g'), shown);
+    for (const ellipsis of ELLIPSES) {
+      const cut = RegExp.escape(ellipsis);
+      if (rest.includes(start + ellipsis)) rest = rest.replace(new RegExp(`${word(start)}(?=${cut})`, 'g'), shown);
+      if (rest.includes(ellipsis + end)) rest = rest.replace(new RegExp(`(?<=${cut})${word(end)}`, 'g'), shown);
+    }
   }
   return rest;
 }
