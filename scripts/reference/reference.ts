@@ -64,7 +64,7 @@ export function scenarioReference(registry: Registry): string {
     fieldTable(TRIGGER_FIELDS),
     ...TRIGGER_NOTES.map((note) => note.replace('OBSERVED', code(OBSERVATION_KINDS))),
     '## Nemesis',
-    'A nemesis injects random faults. Its value is `default`, `hostile`, a list of entries, or `{ swarm: true, network: { … }, faults: [ … ] }`. Its entries are like those of `faults`, but use these timing fields:',
+    'A nemesis injects random faults. Its entries are like those of `faults`, but use these timing fields:',
     fieldTable(NEMESIS_FIELDS),
     '`nemesis.network` degrades all links until the settle phase begins, and can be used with or without `faults`. Each seed picks a level between ' +
       'zero and these limits:',
@@ -182,7 +182,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   mix: '`{ read: 3, write: 1 }`',
   'link-ends': '`n1`, `[n2, c1]`, a role, or `any`',
   faults: 'a list of entries (see below)',
-  nemesis: 'a list of entries, `{ swarm: true, faults: [ … ] }`, `hostile` or `default`',
+  nemesis: 'a list of entries, `{ swarm: true, network: { … }, faults: [ … ] }`, `hostile` or `default`',
   bug: 'the name of a planted bug',
   properties: 'a list of properties',
   'properties-or-all': 'a list of properties, or `all`',

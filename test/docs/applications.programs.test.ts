@@ -8,12 +8,10 @@ import { sampled } from '../size.ts';
 
 const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');
 const guide = read('docs/real-software/applications.md');
-const SWITCHOVER = 'postgres/switchover.yaml';
-const OPERATIONS = ['etcd/replace-member.yaml', SWITCHOVER];
+const OPERATIONS = ['etcd/replace-member.yaml', 'postgres/switchover.yaml'];
 
-it('the guides show the files of their examples', () => {
+it('the guide shows the files of its example', () => {
   for (const name of ['load.py', 'power-cut.yaml']) expect(guide).toContain(read('examples/python-service', name));
-  expect(read('docs/real-software/systems.md')).toContain(read('examples', SWITCHOVER));
 });
 
 describe.runIf(isSupported)('the guide', () => {

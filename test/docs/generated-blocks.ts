@@ -28,12 +28,14 @@ const TEXTBOOK_TERMS = [
   'byzantine fault',
   'commit',
   'consensus',
+  'counterexample',
   'durable',
   'epoch',
   'eventual consistency',
   'failover',
   'failure',
   'heartbeat',
+  'history',
   'idempotent',
   'in doubt',
   'invariant',
@@ -43,6 +45,7 @@ const TEXTBOOK_TERMS = [
   'log',
   'partition',
   'percentile',
+  'property',
   'quorum',
   'recovery',
   'replica',
@@ -52,15 +55,22 @@ const TEXTBOOK_TERMS = [
   'suspicion',
   'term',
   'view',
+  'violation',
   'vote',
+  'workload',
 ];
+
+/** The symbols of events begin with this one. A row of a diagram describes its event in words, so the page omits them. */
+const FIRST_EVENT_SYMBOL = '→';
 
 /** The generated part of `docs/reference/glossary.md`. */
 export function glossaryBlocks(): Blocks {
   const entries = Object.entries(glossary).sort(([one], [other]) => (one < other ? -1 : 1));
   const rows = entries.filter(([term]) => !TEXTBOOK_TERMS.includes(term));
   const textbook = entries.map(([term]) => term).filter((term) => TEXTBOOK_TERMS.includes(term));
-  const legend = Object.entries(symbols).map(([symbol, meaning]) => [`\`${symbol}\``, meaning]);
+  const legend = Object.entries(symbols)
+    .slice(0, Object.keys(symbols).indexOf(FIRST_EVENT_SYMBOL))
+    .map(([symbol, meaning]) => [code(symbol), meaning]);
   return {
     glossary: `${table(['Term', 'Meaning'], rows)}\n\nThese terms have their textbook meaning: ${textbook.join(', ')}.`,
     symbols: table(['Symbol', 'Meaning'], legend),
@@ -102,23 +112,27 @@ const SCOPES: Readonly<Record<PartialScope, readonly [name: string, meaning: str
   'out-of-time': ['time budget', '`--time-budget` expires before all seeds have run.'],
 };
 
-const SEVERITY_HEADINGS: Readonly<Record<Severity | 'detail', string>> = {
+const SEVERITY_HEADINGS: Readonly<Record<Severity, string>> = {
   fail: 'Failures',
   inconclusive: 'Inconclusive results',
   warning: 'Warnings',
   note: 'Notes',
-  detail: 'Notes that the default report omits',
 };
 
 /** The generated parts of `docs/reference/diagnostics.md`. */
 export function verdictBlocks(): Blocks {
   const sections = Object.entries(SEVERITY_HEADINGS).map(([severity, heading]) => {
     const rows = Object.entries(allKinds)
-      .filter(([, row]) => (row.isDetail ? 'detail' : row.severity) === severity)
+      .filter(([, row]) => !row.isDetail && row.severity === severity)
       .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind)]);
     return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind'], rows)}`;
   });
-  return { diagnostics: sections.join('\n\n'), scopes: table(['Case', 'Meaning'], Object.values(SCOPES)) };
+  const details = Object.entries(allKinds).flatMap(([kind, row]) => (row.isDetail ? kind : []));
+  const omitted = `The default report omits these notes, which \`explain\` describes: ${list(details)}.`;
+  return {
+    diagnostics: [...sections, omitted].join('\n\n'),
+    scopes: table(['Case', 'Meaning'], Object.values(SCOPES)),
+  };
 }
 
 /** The protocols whose own metrics the page defines. It only names those of the others. */
@@ -136,14 +150,16 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
       .filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name))
       .map((each) => each.name);
     const scope = users.length > 5 ? 'Common metrics' : users.join(', ') || 'Maelstrom programs';
-    if (users.length === 0 || users.some((user) => MAIN_PROTOCOLS.includes(user))) {
+    const isMain = users.length === 0 || users.some((user) => MAIN_PROTOCOLS.includes(user));
+    // The name of each part of the abort rate says which aborts it counts.
+    if (isMain && !name.startsWith('abort-rate.')) {
       defined.set(scope, [...(defined.get(scope) ?? []), [code(name), unit, about]]);
     } else named.set(scope, [...(named.get(scope) ?? []), name]);
   }
   const further = [...named].map(([scope, names]) => [scope, list(names)]);
   const sections = [
     ...[...defined].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`),
-    `### Further protocols\n\n${table(['Protocol', 'Metrics'], further)}`,
+    `### Further metrics\n\n${table(['Protocol', 'Metrics'], further)}`,
   ];
   return { metrics: sections.join('\n\n') };
 }

@@ -28,13 +28,12 @@ describe('the examples for protocol authors', () => {
     await expect(followed.get(name)).toMatchFileSnapshot(join(root, 'docs', name));
   });
 
-  it('pass, except with a planted bug or nondeterminism', () => {
+  it('pass, except with a planted bug', () => {
     const text = [...followed.values()].join('\n');
     const outputs = [...text.matchAll(/^\$ npx splitbrain run (.*)\n((?:(?!\$ |```).*\n)*)/gm)];
     expect(outputs.length).toBeGreaterThan(5);
     for (const [, command, output] of outputs) {
-      const failure = command!.includes('--check-determinism') ? '✖ NONDETERMINISM' : null;
-      const expected = failure ?? (command!.includes('--bug') ? 'mutual-exclusion' : '✔ PASS');
+      const expected = command!.includes('--bug') ? 'mutual-exclusion' : '✔ PASS';
       expect([command, output]).toEqual([command, expect.stringContaining(expected)]);
     }
     expect(text).not.toMatch(/internal error|^exception/m);
