@@ -16,6 +16,8 @@ import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.t
 import { InvalidScenarioError } from '../load/select.ts';
 import type { SubjectSeeds } from './run-scenarios.ts';
 
+const TIME_SCALE = 'run.timeScale';
+
 /** Runs one sweep of a search, and returns null if it was interrupted. */
 export type RunTrial = (sweep: SubjectSeeds, label: string) => Promise<ScenarioResult | null>;
 
@@ -104,13 +106,29 @@ function unusedSeeds({ ranges }: SeedSelection, count: number): SeedRange {
   return { first: end + 1, last: end + count };
 }
 
-/** Sets the value as `--set` would, so that artifacts and replay commands include it. */
-export async function subjectWith(
+/**
+ * Sets the value as `--set` would, so that artifacts and replay commands include it. The default timeouts stay as they
+ * are in the written scenario. If they grew with a latency, a search for the largest one would never find a limit.
+ */
+export async function subjectWith(written: Subject, value: string, options: PeriodOptions = {}): Promise<Subject> {
+  const { scenario } = written;
+  const setting = { path: scenario.find!.path, value };
+  const subject = await withOverrides(written, [setting], options);
+  const factor = factorOf(scenario);
+  if (setting.path === TIME_SCALE || factorOf(subject.scenario) === factor) return subject;
+  return withOverrides(written, [setting, { path: TIME_SCALE, value: `${factor}x` }], options);
+}
+
+function factorOf({ timeScale }: Scenario): number {
+  return timeScale?.factor ?? 1;
+}
+
+async function withOverrides(
   { source, changes, scenario }: Subject,
-  value: string,
-  options: PeriodOptions = {},
+  added: Subject['changes']['overrides'],
+  options: PeriodOptions,
 ): Promise<Subject> {
-  const overrides = [...changes.overrides, { path: scenario.find!.path, value }];
+  const overrides = [...changes.overrides, ...added];
   const { subjects, problems } = await loadWithPeriods(
     source,
     { ...changes, overrides, variant: scenario.variant },

@@ -31,6 +31,21 @@ it('counts the seeds that reach a mark in never as failing', async () => {
   expect(figuresOf('fail').at(-1)).toBe(1);
 });
 
+it.each([
+  ['1ms', 100],
+  ['120ms', 300],
+])('a search keeps the default timeouts that suit the written latency of %s', async (latency, shiftMs) => {
+  const { threshold } = await found({
+    protocol: 'heartbeat',
+    network: { latency },
+    find: { largest: 'network.latency', in: '10..900ms' },
+  });
+  const passed = threshold.tried.filter(({ verdict }) => verdict === 'pass');
+  const largestMs = Math.max(...passed.map(({ value }) => Number.parseFloat(value)));
+  expect(largestMs).toBeGreaterThan(0.9 * shiftMs);
+  expect(largestMs).toBeLessThanOrEqual(shiftMs);
+});
+
 describe('find agrees with a formula', () => {
   it.each([
     ['a heartbeat is never late if the shift is the longest delay', 137, {}],
