@@ -34,6 +34,8 @@ const PORT = /:\d{1,5}(?=$|[/,?])/g;
 /** A word, a version, a small number, or an abbreviation such as `k8s`. */
 const WORD = /^(([A-Z]?[a-z]{1,15}){1,3}\d{0,4}|[a-z]\d\d?[a-z]|\d{0,5})$/;
 const CONSTANT = /^[A-Z]{1,15}(_[A-Z]{1,15})*$/;
+/** Four words or more, without the dots or slashes of a host or a path. */
+const PASSPHRASE = /^[a-z\d]+([-_][a-z]+\d*){3,}$/i;
 /** Random letters have such a run, or such a change of case, and words hardly ever do. */
 const UNPRONOUNCEABLE = /[^aeiouy\W\d_]{6}|[A-Z][a-z]?[A-Z]/;
 /** A licence key has many groups with digits, whereas a host or a path has few. */
@@ -70,6 +72,7 @@ function isPlain(variable: Secret): boolean {
   const { value } = variable;
   if (withParts(variable).length > 1) return false;
   if (CONSTANT.test(value)) return !UNPRONOUNCEABLE.test(value.toLowerCase());
+  if (PASSPHRASE.test(value)) return false;
   const [place = '', query = ''] = value
     .replace(SCHEME, '')
     .replace(PORT, '')
