@@ -6,7 +6,7 @@ import { DECIDED, type FirmDecision } from './ledger.ts';
 class CommitValidity extends DecisionChecker {
   protected override check(decision: FirmDecision): void {
     const { entry, outcome } = decision;
-    if (outcome !== 'commit') return;
+    if (outcome !== 'commit' || entry.participants.length === 0) return;
     this.context.compared?.();
     if (!entry.participants.every((node) => this.ledger.agrees(node, entry))) this.report(decision);
   }
@@ -41,6 +41,6 @@ export const commitValidity: PropertyDefinition = {
   about: 'A transaction is committed only if every participant voted yes.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC3; Babaoğlu & Toueg 1993, section 2, AC2',
   subject: DECIDED,
-  whyUnfailable: 'no transaction was committed',
+  whyUnfailable: 'no transaction with a known participant was committed',
   create: (context) => new CommitValidity(context),
 };

@@ -147,6 +147,11 @@ describe('ac2-commit-validity', () => {
     ]);
   });
 
+  it('has compared nothing if it knows no participant, as with messages of other types', () => {
+    expect(new Story(commitValidity).decide(0, 'commit').hasCompared).toBe(false);
+    expect(story().vote(1, 'yes').vote(2, 'yes').vote(3, 'yes').decide(0, 'commit').hasCompared).toBe(true);
+  });
+
   it('treats no and read-only votes as final', () => {
     const agreed = () => story().vote(1, 'yes').vote(3, 'yes');
     expect(agreed().vote(2, 'no').vote(2, 'yes').decide(0, 'commit').messages).toHaveLength(1);
