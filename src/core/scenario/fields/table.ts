@@ -358,7 +358,7 @@ export const EXPECT_FIELDS = {
     kind: 'special',
     special: 'properties-or-all',
     about: 'safety properties, checked during the run and at its end; may be empty',
-    default: 'all properties that the protocol and workload guarantee; none if `violated` is set',
+    default: 'all properties that the protocol and workload guarantee; none if `violated` names one',
   },
   eventually: {
     kind: 'special',
@@ -412,7 +412,7 @@ export const EXPECT_FIELDS = {
     kind: 'special',
     special: 'properties',
     about:
-      'the scenario passes only if each listed property is violated in at least one seed. It turns off the defaults of `always` and `eventually`; `always: all` keeps the safety checks',
+      'the scenario passes only if each listed property is violated in at least one seed. It turns off the default of `eventually`, and that of `always` if it names a safety property',
     default: 'none',
   },
   known: {
