@@ -76,6 +76,22 @@ it('shrinks a forbidden mark, and does not call it gone if a longer timeout hide
   expect((await rerun(corpus)).log).toContain('GONE');
 });
 
+it('does not call a failure gone if a longer timeout outlasts the delay that exposed it', async () => {
+  const directory = temporaryDirectory();
+  const corpus = join(directory, 'corpus');
+  const write = (timeoutMs: number) => {
+    const file = writeWatcher(directory, timeoutMs);
+    const delayed = '{ at: 100ms, link: { from: n1, to: n2 }, delay: 700ms }';
+    writeFileSync(file, readFileSync(file, 'utf8').replace('{ at: 100ms, isolate: n1 }', delayed));
+    return file;
+  };
+  await hunt(write(500), { seeds: 4, bail: true, corpus, pool });
+  write(2000);
+  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults last \d+ times as long/);
+  write(600_000);
+  expect((await rerun(corpus)).log).toContain('GONE');
+});
+
 it('gives an original to a file that lacks one, when its failure is found again', async () => {
   const { directory, corpus, original } = await saved('alwaysGrants');
   rmSync(original);

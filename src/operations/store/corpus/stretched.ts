@@ -10,12 +10,16 @@ import { durationOf } from '../../jobs/shrink/times.ts';
 import { GENERATED, type Subject, subjectOf } from '../../jobs/subject.ts';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
-const TIMES = ['at', 'for', 'every', 'between', 'cooldown'];
+const TIMES = ['at', 'for', 'every', 'between', 'cooldown', 'down'];
+/** The fields that hold up a message or a write. Their effect outlasts the fault, and could break a correct system's deadline. */
+const DELAYS = ['delay', 'jitter', 'sync', 'slow'];
 
 /** Returns a scenario whose fault phase takes `factor` times as long, or null if that scenario is invalid. */
-export function stretched({ document, source, registry, isUserCode }: Subject, factor: number): Subject | null {
+export function stretched(subject: Subject, factor: number): Subject | null {
+  const { document, source, registry, isUserCode } = subject;
+  const names = subject.scenario.expect.eventually.length === 0 ? [...TIMES, ...DELAYS] : TIMES;
   const { run, faults, nemesis } = document;
-  const longer: Document = { ...document, ...withTimes({ run, faults, nemesis }, factor) };
+  const longer: Document = { ...document, ...withTimes({ run, faults, nemesis }, names, factor) };
   const { file } = source;
   const text = JSON.stringify(longer);
   const [scenario] = loadScenarios({ file, text, registry, ...GENERATED }).scenarios;
@@ -34,13 +38,13 @@ export function mayRepeat({ kind, property }: Pick<RunViolation, 'kind' | 'prope
   return kind === 'error' || checked.includes(property);
 }
 
-function withTimes(fields: Document, factor: number): Document {
+function withTimes(fields: Document, names: readonly string[], factor: number): Document {
   const inside = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(inside);
-    return isRecord(value) ? withTimes(value, factor) : value;
+    return isRecord(value) ? withTimes(value, names, factor) : value;
   };
   return Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [name, TIMES.includes(name) ? scaled(value, factor) : inside(value)]),
+    Object.entries(fields).map(([name, value]) => [name, names.includes(name) ? scaled(value, factor) : inside(value)]),
   );
 }
 
