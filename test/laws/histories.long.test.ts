@@ -14,14 +14,16 @@ const FORMATS = Object.keys(formats);
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-histories-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-/** Returns the verdict, and the text of the warnings or of the refusal. */
+/** Returns the verdict, and the text of the warnings and inconclusive results, or of the refusal. */
 async function check(text: string): Promise<{ readonly verdict: string; readonly messages: string }> {
   const file = join(directory, 'history');
   writeFileSync(file, text);
   try {
     const { verdict, histories } = await checkHistory(file);
     const warnings = (histories[0]!.details.warnings ?? []) as readonly { readonly message: string }[];
-    return { verdict, messages: warnings.map(({ message }) => message).join('\n') };
+    const undecided = histories[0]!.verdicts.filter((each) => each.verdict === 'inconclusive');
+    const messages = [...warnings.map(({ message }) => message), ...undecided.map(({ detail }) => detail)];
+    return { verdict, messages: messages.join('\n') };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { verdict: 'refused', messages: error.text };

@@ -11,7 +11,7 @@ const ACKNOWLEDGEMENTS = ['ok', 'true', 'success', 'succeeded', 'done', 'complet
  * is true if the operation succeeded.
  */
 const NAMES: Readonly<Record<Outcome, readonly string[]>> = {
-  ok: [...ACKNOWLEDGEMENTS, 'successful', 'commit', 'committed', 'applied', 'acked', 'acknowledged'],
+  ok: [...ACKNOWLEDGEMENTS, 'successful', 'commit', 'committed', 'accepted', 'applied', 'acked', 'acknowledged'],
   fail: ['fail', 'false', 'failed', 'failure', 'refused', 'rejected', 'abort', 'aborted', 'rollback', 'rolledback'],
   info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'crashed', 'pending', 'indeterminate', 'indoubt'],
 };
@@ -33,6 +33,8 @@ const INTERRUPTED =
 
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
 const UNDONE = /rolled.?back/i;
+/** Errors that say that the request had no effect. */
+const REFUSAL = /refused|rejected|denied|conflict/i;
 
 export function outcomeNamed(word: unknown): Outcome | undefined {
   if (typeof word !== 'string' && typeof word !== 'boolean') return undefined;
@@ -77,6 +79,13 @@ function isFalse(status: Json | undefined): boolean {
 function isInterruption(error: Json | undefined): boolean {
   const text = JSON.stringify(error) ?? '';
   return (TIMEOUT.test(text) || INTERRUPTED.test(text)) && !UNDONE.test(text);
+}
+
+/** Whether the outcome is false, and the error does not say whether the operation took effect. */
+export function isUnexplainedFalse(status: Json | undefined, error: Json | undefined): boolean {
+  if (!isFalse(status) || !isError(error) || isInterruption(error)) return false;
+  const text = JSON.stringify(error);
+  return ![UNDONE, REFUSAL, NOT_FOUND].some((pattern) => pattern.test(text));
 }
 
 /** Returns the outcome of an operation that has a response, or null if the record gives none. */

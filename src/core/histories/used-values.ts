@@ -14,12 +14,10 @@ interface EventTraits {
   readonly hasResultField: boolean;
 }
 
-/** The numbers that the increments of a counter returned. */
-interface Totals {
-  readonly first: number;
+/** The first number that an increment of a counter returned. */
+export interface FirstTotal {
+  readonly value: number;
   readonly line: number;
-  areEqual: boolean;
-  areAmounts: boolean;
 }
 
 /** Compares the values that the events of a file have with those that the model uses. */
@@ -30,7 +28,8 @@ export class UsedValues {
   hasResults: boolean | undefined;
   /** Only for these models is it known which operations have an argument or a result. */
   readonly isBuiltIn: boolean;
-  private totals: Totals | null = null;
+  /** Null unless the increments of a counter have results to check. */
+  firstTotal: FirstTotal | null = null;
   private readonly model: Model;
   private readonly warnings: Warnings;
   private readonly invocations = new Map<number, HistoryEvent>();
@@ -60,29 +59,7 @@ export class UsedValues {
     if (returnsValue) {
       if (!isUnknownNil) this.seeRead(event, invocation.value, line);
     } else if (!isOfCounter || typeof value !== 'number') this.seeWrite(event, invocation.value, line);
-    else if (hasResultField || value !== invocation.value) this.seeTotal(value, invocation.value ?? 1, line);
-  }
-
-  /** Whether the increments of a counter have results to check. */
-  get hasTotals(): boolean {
-    return this.totals !== null;
-  }
-
-  /** Whether those results may only repeat the amount, or be a status code. */
-  get mayTotalsBeEchoes(): boolean {
-    return this.totals !== null && (this.totals.areAmounts || this.totals.areEqual);
-  }
-
-  /** Records that the results of the increments were not checked. */
-  ignoreTotals(why: string): void {
-    const { first, line } = this.totals!;
-    this.warnings.addDoubt('unused-result', line, `The result ${first} was ignored, because ${why}.`);
-  }
-
-  private seeTotal(total: number, amount: unknown, line: number): void {
-    this.totals ??= { first: total, line, areEqual: true, areAmounts: true };
-    this.totals.areEqual &&= total === this.totals.first;
-    this.totals.areAmounts &&= total === amount;
+    else if (hasResultField || value !== invocation.value) this.firstTotal ??= { value, line };
   }
 
   /** A read with the outcome false is dropped, which hides a lost write if false meant "not found". */

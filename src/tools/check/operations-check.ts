@@ -23,8 +23,9 @@ import { modelNamed } from '../../core/models/registry.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
 import type { HistoryEvent } from '../../core/workloads/history.ts';
 import type { CheckReport } from '../../report/index.ts';
+import { sharedVerdict } from './ambiguity.ts';
 import { eventualConditionOf, hintsOf, stateFrom } from './hints.ts';
-import { checkTotals, comparesResults } from './increments.ts';
+import { checkIncrements, comparesResults } from './increments.ts';
 import { warningsOf, withCauses } from './misreading.ts';
 import { CHECKING_REFUSALS, unsuccessfulOperations } from './no-success.ts';
 import {
@@ -38,6 +39,7 @@ import {
   totalOf,
 } from './options.ts';
 import { ColumnHistory } from './readers/column-history.ts';
+import type { OutcomeReading, Ties } from './readers/normalise/call-order.ts';
 import type { HistoryFile } from './readers/normalise/normaliser.ts';
 import {
   type CheckedHistory,
@@ -75,8 +77,8 @@ export class OperationsCheck {
   private readonly remarks: string[] = [];
   private events: OperationEvents | null = null;
   private values: UsedValues | null = null;
-  /** The history in which an operation that ends when another starts comes first. */
-  private untied: ColumnHistory | null = null;
+  /** The history with its ties ordered, or under the second reading of its outcomes. */
+  private readonly replays = new Map<`${Ties} ${OutcomeReading}`, ColumnHistory>();
   private restsOnTies = false;
   private holdsByTimes = true;
 
@@ -136,10 +138,12 @@ export class OperationsCheck {
     const judgements = this.conditions.map((name) => {
       if (history.length === 0) return nothingIn(source, name);
       onProgress?.({ phase: 'check', condition: name, search: null });
-      return this.judgeWithTies(file, source, name, {
-        ...options,
-        onTurn: (search) => onProgress?.({ phase: 'check', condition: name, search }),
-      });
+      const judge = (reading: OutcomeReading) =>
+        this.judgeWithTies(file, source, name, reading, {
+          ...options,
+          onTurn: (search) => onProgress?.({ phase: 'check', condition: name, search }),
+        });
+      return sharedVerdict(source.ambiguousOutcomes, judge('first'), () => judge('second'));
     });
     const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
     if (hasPassed && source.clock.contradiction !== null) this.holdsByTimes = this.passesByTimes(file, source, options);
@@ -179,8 +183,13 @@ export class OperationsCheck {
   ): readonly HistoryWarning[] {
     if (source.format === null) return [];
     for (const [f, line] of source.bareFailures) this.values!.seeBareFailure(this.events!.nameInModel(f), line);
-    if (this.values!.hasTotals && !this.conditions.some(comparesResults))
-      this.values!.ignoreTotals('only linearizable and sequential check the results of increments');
+    const { firstTotal } = this.values!;
+    if (firstTotal !== null && !this.conditions.some(comparesResults))
+      source.warnings.addDoubt(
+        'unused-result',
+        firstTotal.line,
+        `The result ${firstTotal.value} was ignored, because only linearizable and sequential check the results of increments.`,
+      );
     for (const { event, message } of this.results!.in(this.history))
       source.warnings.add(message, this.history.lineOf(event), message);
     if (this.values!.isBuiltIn && counts.keys > 1 && !this.model.perKey && !this.keysAreApart)
@@ -256,16 +265,19 @@ export class OperationsCheck {
     file: string,
     source: HistoryFile,
     name: string,
+    reading: OutcomeReading,
     options: HistoryCheckOptions,
   ): ConditionVerdict {
+    const tied = reading === 'first' ? this.history : this.replayed(source, 'concurrent', reading);
+    const withoutTies = () => this.replayed(source, 'consecutive', reading);
     const judge = (history: ColumnHistory) => this.judgeOne(file, source, history, name, options);
-    if (!source.hasTies) return judge(this.history);
+    if (!source.hasTies) return judge(tied);
     if (usesClientOrder(name) && source.fields.supplies('process')) {
-      const untied = this.withoutTies(source);
+      const untied = withoutTies();
       const inOrder = judge(untied);
-      if (inOrder.verdict !== 'inconclusive') return renumbered(inOrder, untied, this.history);
+      if (inOrder.verdict !== 'inconclusive') return renumbered(inOrder, untied, tied);
       // The search is fast only if the history is linearizable, which it may no longer be once its ties are ordered.
-      const relaxed = judge(this.history);
+      const relaxed = judge(tied);
       if (relaxed.verdict === 'pass')
         source.warnings.addDoubt(
           'tied-order',
@@ -274,8 +286,8 @@ export class OperationsCheck {
         );
       return relaxed;
     }
-    const judgement = judge(this.history);
-    this.restsOnTies ||= judgement.verdict === 'pass' && judge(this.withoutTies(source)).verdict === 'fail';
+    const judgement = judge(tied);
+    this.restsOnTies ||= judgement.verdict === 'pass' && judge(withoutTies()).verdict === 'fail';
     return judgement;
   }
 
@@ -288,13 +300,13 @@ export class OperationsCheck {
     return this.conditions.every((name) => this.judgeOne(file, source, history, name, sorted).verdict === 'pass');
   }
 
-  private withoutTies(source: HistoryFile): ColumnHistory {
-    if (this.untied === null) {
-      this.untied = new ColumnHistory();
-      this.untied.nameOf = source.nameOf;
-      source.replayWithoutTies(new OperationEvents(this.events!.meaning, this.untied));
-    }
-    return this.untied;
+  private replayed(source: HistoryFile, ties: Ties, reading: OutcomeReading): ColumnHistory {
+    return this.replays.getOrInsertComputed(`${ties} ${reading}`, () => {
+      const history = new ColumnHistory();
+      history.nameOf = source.nameOf;
+      source.replay(new OperationEvents(this.events!.meaning, history), ties, reading);
+      return history;
+    });
   }
 
   /** Reports a malformed history with the line of the first invalid event. */
@@ -306,8 +318,10 @@ export class OperationsCheck {
     options: HistoryCheckOptions,
   ): ConditionVerdict {
     const { model } = this;
+    const { firstTotal } = this.values!;
     try {
-      if (this.values!.hasTotals && comparesResults(name)) return this.judgeTotals(history, name, options);
+      if (firstTotal !== null && comparesResults(name))
+        return checkIncrements(history, model, name, options, firstTotal);
       if (this.asked !== modelNamed('bank')) return checkHistory(history, model, name, options);
       return checkBank(history, model === this.asked ? null : (model.initial as Balances), name, options);
     } catch (error) {
@@ -316,15 +330,6 @@ export class OperationsCheck {
       const advice = Object.hasOwn(model.operations, event.f) ? flatCasAdvice(event) : '';
       throw withCauses(historyError(file, history.lineOf(error.event), error.message + advice), source);
     }
-  }
-
-  private judgeTotals(history: ColumnHistory, name: string, options: HistoryCheckOptions): ConditionVerdict {
-    const judgement = checkTotals(history, this.model, name, options);
-    if (judgement.verdict !== 'fail' || !this.values!.mayTotalsBeEchoes) return judgement;
-    this.values!.ignoreTotals(
-      'every increment returns its amount, or the same number. As totals, these results are wrong. If they are not totals, remove them',
-    );
-    return checkHistory(history, this.model, name, options);
   }
 
   private judgingOptions() {

@@ -16,9 +16,11 @@ import {
 import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
 import type { CheckReport } from '../../report/index.ts';
+import { disagreement } from './ambiguity.ts';
 import { warningsOf } from './misreading.ts';
 import { unsuccessfulTransactions } from './no-success.ts';
 import { budgetOf, type CheckOptions, choice } from './options.ts';
+import type { OutcomeReading, Ties } from './readers/normalise/call-order.ts';
 import type { HistoryFile } from './readers/normalise/normaliser.ts';
 import { type CheckedTransactions, transactionsDocument, transactionsReport } from './report/transactions/index.ts';
 import type { JudgedHistory } from './report/warnings.ts';
@@ -49,7 +51,7 @@ export class TransactionsCheck {
   judge(file: string, source: HistoryFile): JudgedHistory {
     const { format, ignored, onlyClient } = source;
     const { model } = this;
-    const { result, judgement, restsOnTies } = this.judgeWithTies(source);
+    const { result, judgement, restsOnTies } = this.judgeReadings(source);
     const checked: CheckedTransactions = { file, format, model, ignored, result, judgement, remarks: [] };
     const aboutOf = ({ name: anomaly }: Anomaly) => anomalyNamed(anomaly).about;
     const { level: name, verdict, detail } = judgement;
@@ -71,17 +73,31 @@ export class TransactionsCheck {
     return { report, warnings: [...warningsOf(source, reading), ...gaps], onlyClient };
   }
 
+  private judgeReadings(source: HistoryFile) {
+    const first = this.judgeWithTies(source, 'first');
+    const detail = disagreement(source.ambiguousOutcomes, first.judgement.verdict, () => {
+      const { judgement, restsOnTies } = this.judgeWithTies(source, 'second');
+      return restsOnTies && !first.restsOnTies ? 'inconclusive' : judgement.verdict;
+    });
+    if (detail === null) return first;
+    return { ...first, judgement: { ...first.judgement, verdict: 'inconclusive' as const, detail } };
+  }
+
   /** Transactions with equal times are concurrent, except at a level that uses the order of each client. */
-  private judgeWithTies(source: HistoryFile) {
-    const tied = this.judgeLog(this.log);
+  private judgeWithTies(source: HistoryFile, reading: OutcomeReading) {
+    const tied = this.judgeLog(reading === 'first' ? this.log : this.replayed(source, 'concurrent', reading));
     const byClient = usesClientOrder(this.level) && source.fields.supplies('process');
     const usesOrder = byClient || this.level === 'strict-serializable';
     if (!source.hasTies || !usesOrder) return { ...tied, restsOnTies: false };
-    const log = new TransactionLog(this.model, this.nil);
-    source.replayWithoutTies(this.takerFor(log, source));
-    const untied = this.judgeLog(log);
+    const untied = this.judgeLog(this.replayed(source, 'consecutive', reading));
     const differs = tied.judgement.verdict === 'pass' && untied.judgement.verdict === 'fail';
     return byClient && differs ? { ...untied, restsOnTies: false } : { ...tied, restsOnTies: differs };
+  }
+
+  private replayed(source: HistoryFile, ties: Ties, reading: OutcomeReading): TransactionLog {
+    const log = new TransactionLog(this.model, this.nil);
+    source.replay(this.takerFor(log, source), ties, reading);
+    return log;
   }
 
   private judgeLog(log: TransactionLog) {

@@ -17,14 +17,21 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,connection reset by peer', 'pass', 'pass'],
     ['ok,error', 'true,', 'false,conflict', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,lock wait timeout; transaction rolled back', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,connect ECONNREFUSED 10.0.0.1:2379', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,ConnectionLoss', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,502 Bad Gateway', 'pass', 'inconclusive'],
+    ['outcome,error', 'ok,', 'fail,502 Bad Gateway', 'pass', 'fail'],
+    ['outcome,error', 'ok,', 'info,502 Bad Gateway', 'pass', 'pass'],
     ['outcome,error', 'ok,', 'fail,timeout', 'pass', 'fail'],
-    ['resolution', 'committed', 'ROLLED_BACK', 'pass', 'fail'],
-    ['resolution', '', 'rolled-back', 'pass', 'fail'],
-    ['resolution', 'committed', 'timed out', 'pass', 'pass'],
+    ['outcome', 'committed', 'ROLLED_BACK', 'pass', 'fail'],
+    ['cache_refresh', 'ok', 'failed', 'inconclusive', 'inconclusive'],
+    ['resolution', '', 'rolled-back', 'inconclusive', 'inconclusive'],
+    ['resolution', 'committed', 'timed out', 'inconclusive', 'pass'],
     ['resolution', 'committed', 'discarded', 'fail', 'inconclusive'],
     ['status,resolution', 'ok,committed', 'ok,rolled-back', 'fail', 'inconclusive'],
     ['status,reason', 'ok,', 'fail,conflict', 'pass', 'fail'],
     ['succeeded', 'true', 'false', 'pass', 'fail'],
+    ['accepted', 'true', 'false', 'pass', 'fail'],
     ['is_committed,error', 'true,', 'false,timeout', 'pass', 'pass'],
     ['level', 'info', 'error', 'fail', 'pass'],
     ['cached', 'true', 'false', 'fail', 'pass'],
@@ -41,6 +48,32 @@ describe('the outcome of a write', () => {
   });
 });
 
+describe('outcomes with two readings', () => {
+  it.each([
+    ['cache_refresh', 'ok', 'failed'],
+    ['ok,error', 'true,', 'false,fetch failed'],
+  ])('under %s, leave a verdict that both readings share', async (names, usual, ofWrite) => {
+    const reading = (value: number) =>
+      verdictOf(
+        `client,op,value,start,end,${names}`,
+        `a,write,1,1,2,${usual}`,
+        `a,write,2,3,4,${usual}`,
+        `b,read,${value},5,6,${usual}`,
+        `a,write,3,7,8,${ofWrite}`,
+      );
+    expect([await reading(1), await reading(2)]).toEqual(['fail', 'pass']);
+  });
+
+  it.each([
+    ['ok,error', 'true,', 'false,ConnectionLoss', 'inconclusive'],
+    ['ok,error', 'true,', 'false,rolled back', 'fail'],
+    ['previous', 'committed', 'aborted', 'inconclusive'],
+  ])('under %s, with %j and %j, make a transaction that was read %s', async (names, usual, ofWrite, verdict) => {
+    const rows = [`a,txn,"[[""append"",1,7]]",1,2,${ofWrite}`, `b,txn,"[[""r"",1,[7]]]",3,4,${usual}`];
+    expect(await verdictOf(`client,op,value,start,end,${names}`, ...rows)).toBe(verdict);
+  });
+});
+
 describe('the results of three successive increments', () => {
   it.each([
     [[1, 2, 3], 'pass'],
@@ -48,12 +81,22 @@ describe('the results of three successive increments', () => {
     [['', '', ''], 'pass'],
     [[1, 2, 2], 'fail'],
     [[1, 3, 2], 'fail'],
-    [[0, 2, 3], 'fail'],
+    [[1, 1, 3], 'fail'],
+    [[2, 3, 4], 'inconclusive'],
+    [[1041, 1045, 1046], 'inconclusive'],
+    [[1041, 1041, 1046], 'inconclusive'],
     [[1, 1, 1], 'inconclusive'],
     [[200, 200, 200], 'inconclusive'],
   ])('%j give the verdict %s', async (results, verdict) => {
     const increments = results.map((result, index) => `a,increment,1,${result},${2 * index},${2 * index + 1}`);
     expect(await verdictOf('client,op,value,output,start,end', ...increments, 'b,read,,3,8,9')).toBe(verdict);
+  });
+
+  it('may be revisions within the range of the counter, which do not excuse a lost increment', async () => {
+    const increments = ['a,increment,5,1,1,2', 'a,increment,5,2,3,4', 'a,increment,5,3,5,6'];
+    const reading = (value: number) =>
+      verdictOf('client,op,value,output,start,end', ...increments, `b,read,,${value},8,9`);
+    expect([await reading(15), await reading(10)]).toEqual(['inconclusive', 'fail']);
   });
 
   it('may have the names of Redis commands', async () => {

@@ -13,6 +13,9 @@ const TEN = 10;
 /** How to order an operation that ends at the instant when another starts. */
 export type Ties = 'concurrent' | 'consecutive';
 
+/** How to read ambiguous outcomes. The second reading ignores added outcomes, and takes a doubtful failure as unknown. */
+export type OutcomeReading = 'first' | 'second';
+
 /**
  * Converts complete operations, given in any order, into a sequence of events. An operation that overlaps another of
  * the same process gets a separate process number: for example, the third such operation of process 7 gets 207.
@@ -22,7 +25,7 @@ export class CallOrder {
   hasTies = false;
   /** Whether most operations start and end at the instant when another starts. The first replay sets this field. */
   isCoarse = false;
-  /** The line of the first operation that got a separate process number in the latest replay. */
+  /** The line of the first operation that got a separate process number in the latest replay of the first reading. */
   splitLine: number | null = null;
   private readonly warnings: Warnings;
   private readonly events = new ColumnHistory();
@@ -31,6 +34,7 @@ export class CallOrder {
   private readonly hasKey = new Column(Uint8Array);
   private readonly isOnlyValue = new Column(Uint8Array);
   private readonly hasOutcome = new Column(Uint8Array);
+  private readonly mayBeUnknown = new Column(Uint8Array);
   private addedOutcomes: readonly (Outcome | undefined)[] = [];
   /** The names of the operations for which some record states a success. */
   private readonly statedSuccesses = new Set<string>();
@@ -48,7 +52,8 @@ export class CallOrder {
     this.warnings = warnings;
   }
 
-  add({ process, f, key, asked, returned, isOnlyValue, outcome, start, end }: ParsedCall, line: number): void {
+  add(call: ParsedCall, line: number): void {
+    const { process, f, key, asked, returned, isOnlyValue, outcome, mayBeUnknown, start, end } = call;
     if (end !== null && compareInstants(end, start) < 0)
       throw new Error(`the operation ends at ${end[0] + end[1]}, before it starts at ${start[0] + start[1]}`);
     this.events.append({ process, type: 'invoke', f, key: key ?? '', value: asked, timeUs: 0 }, line);
@@ -62,6 +67,7 @@ export class CallOrder {
     this.hasKey.push(key === null ? 0 : 1);
     this.isOnlyValue.push(isOnlyValue ? 1 : 0);
     this.hasOutcome.push(outcome === null ? 0 : 1);
+    this.mayBeUnknown.push(mayBeUnknown ? 1 : 0);
     if (outcome === 'ok') this.statedSuccesses.add(f);
     this.isInProcessOrder &&= compareInstants(this.lastStarts.get(process) ?? start, start) <= 0;
     this.lastStarts.set(process, start);
@@ -85,13 +91,13 @@ export class CallOrder {
   }
 
   /** Passes every event to `take`, in time order. */
-  replay(ties: Ties, take: (event: ParsedEvent, line: number) => void): void {
+  replay(ties: Ties, reading: OutcomeReading, take: (event: ParsedEvent, line: number) => void): void {
     const { events, instants } = this;
     const order = Array.from({ length: events.length }, (_, event) => event).sort(
       (left, right) => this.compareTimes(left, right) || this.rank(left, ties) - this.rank(right, ties) || left - right,
     );
     if (ties === 'concurrent') this.findTies(order);
-    const processes = this.processes(order);
+    const processes = this.processes(order, reading);
     for (const index of order) {
       if (instants.at(index) === Number.POSITIVE_INFINITY) return;
       const call = index >> 1;
@@ -99,7 +105,7 @@ export class CallOrder {
       const event = {
         process: processes[call]!,
         client,
-        type: this.typeOf(index),
+        type: this.typeOf(index, reading),
         f,
         key: this.hasKey.at(call) === 1 ? key : null,
         value,
@@ -138,9 +144,11 @@ export class CallOrder {
   }
 
   /** An operation without an outcome succeeded, unless the file states it when such an operation succeeds. */
-  private typeOf(index: number): ParsedEvent['type'] {
+  private typeOf(index: number, reading: OutcomeReading): ParsedEvent['type'] {
     if ((index & 1) === 0) return 'invoke';
     const { type, f } = this.events.at(index)!;
+    if (reading === 'second' && this.mayBeUnknown.at(index >> 1) === 1) return 'info';
+    if (reading === 'second' && this.addedOutcomes.length > 0) return type;
     if (this.hasOutcome.at(index >> 1) === 1) return type;
     const added = this.addedOutcomes[index >> 1];
     if (added !== undefined || this.statedSuccesses.size === 0) return added ?? type;
@@ -162,8 +170,8 @@ export class CallOrder {
    * Returns the process number of each operation. An operation gets a generated number if its process already has an
    * operation in flight.
    */
-  private processes(order: readonly number[]): Float64Array {
-    this.splitLine = null;
+  private processes(order: readonly number[], reading: OutcomeReading): Float64Array {
+    let splitLine: number | null = null;
     let stride = TEN;
     while (stride <= this.highest) stride *= TEN;
     const processes = new Float64Array(order.length / 2);
@@ -176,12 +184,13 @@ export class CallOrder {
         while (isBusy.has(process)) process += stride;
         if (process !== owner) {
           this.owners.set(process, owner);
-          this.splitLine ??= this.events.lineOf(index);
+          splitLine ??= this.events.lineOf(index);
         }
         isBusy.add(process);
         processes[call] = process;
-      } else if (this.typeOf(index) !== 'info') isBusy.delete(processes[call]!);
+      } else if (this.typeOf(index, reading) !== 'info') isBusy.delete(processes[call]!);
     }
+    if (reading === 'first') this.splitLine = splitLine;
     return processes;
   }
 }

@@ -1,5 +1,11 @@
 import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/histories/fields.ts';
-import { compareWithError, isBareFalse, outcomeNamed, outcomeOf } from '../../../../core/histories/outcomes.ts';
+import {
+  compareWithError,
+  isBareFalse,
+  isUnexplainedFalse,
+  outcomeNamed,
+  outcomeOf,
+} from '../../../../core/histories/outcomes.ts';
 import {
   EXAMPLE_EVENT,
   eventTypes,
@@ -31,6 +37,8 @@ export class EventParser {
   readonly processes = new Processes();
   /** For each name of an operation, the first line where its outcome is false and no error says why. */
   readonly bareFailures = new Map<string, number>();
+  /** The first error that leaves open whether an operation with the outcome false took effect. */
+  unexplainedError: { readonly error: Json; readonly line: number } | null = null;
   private readonly times = new Times();
   readonly clock = new EventClock();
   /** The names of the members of the objects that were written. */
@@ -150,6 +158,8 @@ export class EventParser {
         `The outcome ${shown(status)} was taken as unknown, because the operation has no 'end'. Add the time of the response.`,
       );
     const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
+    const mayBeUnknown = hasEnded && isUnexplainedFalse(status, fields.error);
+    if (mayBeUnknown) this.unexplainedError ??= { error: fields.error!, line };
     const call = {
       process: this.processes.numberOf(fields.process ?? 0, 'invoke')!,
       f,
@@ -158,6 +168,7 @@ export class EventParser {
       returned: output === undefined ? given : this.resultOf(output),
       isOnlyValue: output === undefined,
       outcome,
+      mayBeUnknown,
       start: started,
       end: hasEnded ? ended : null,
     };

@@ -33,6 +33,8 @@ interface Field {
 export class FileFields {
   /** The name of the field that was taken as the outcome because of its values, or null. */
   inferredOutcome: string | null = null;
+  /** Whether only the values of that field suggest outcomes, so that it may describe something else. */
+  mayOutcomeBeUnrelated = false;
   private readonly fields = new Map<string, Field>();
   /** The field that last supplied each meaning. */
   private readonly sources: { [meaning in FieldName]?: Field } = {};
@@ -97,6 +99,7 @@ export class FileFields {
     if (this.hasOutcomes || candidates.length !== 1) return null;
     const { name, evidence } = candidates[0]!;
     this.inferredOutcome = name;
+    this.mayOutcomeBeUnrelated = !evidence.namesSuccess;
     return evidence.outcomes;
   }
 

@@ -1,10 +1,13 @@
 import type { Fields } from '../../../../core/histories/fields.ts';
 import type { EventTaker, ParsedEvent } from '../../../../core/histories/parsed-event.ts';
 import { HistoryProblem } from '../../../../core/histories/problem.ts';
+import { shown } from '../../../../core/histories/warnings.ts';
 import type { Json } from '../../../../core/models/model.ts';
+import { UsageError } from '../../../../core/options/usage-error.ts';
+import type { Ambiguity } from '../../ambiguity.ts';
 import { refuseInexact } from '../limits.ts';
 import type { HistoryFormat, Place, RecordTaker } from '../records/record-source.ts';
-import { CallOrder } from './call-order.ts';
+import { CallOrder, type OutcomeReading, type Ties } from './call-order.ts';
 import { EventParser } from './event-parser.ts';
 
 /** What a file has shown, apart from its events. */
@@ -49,9 +52,30 @@ export class Normaliser implements RecordTaker {
     return this.calls?.splitLine == null ? '' : null;
   }
 
-  /** Whether `replayWithoutTies` gives the whole history in another order. */
+  /** Whether the order of the whole history depends on how `replay` treats ties. */
   get hasTies(): boolean {
     return this.firstEventLine === null && this.calls?.hasTies === true;
+  }
+
+  /** How the two readings of `replay` differ, or null if the outcomes have only one. */
+  get ambiguousOutcomes(): Ambiguity | null {
+    const { fields, unexplainedError } = this.parser;
+    if (this.firstEventLine !== null) return null;
+    if (fields.mayOutcomeBeUnrelated)
+      return {
+        first: `the field '${fields.inferredOutcome}' holds the outcomes`,
+        second: 'that field is ignored',
+        advice: "Rename it to 'outcome', or remove it.",
+        isSecondWeaker: false,
+      };
+    if (unexplainedError === null) return null;
+    const { error, line } = unexplainedError;
+    return {
+      first: `an operation had no effect when '${fields.nameOf('outcome')}' is false with an error such as ${shown(error)} (line ${line})`,
+      second: 'its outcome is unknown',
+      advice: 'Instead of false, write fail for no effect, or info for an unknown outcome.',
+      isSecondWeaker: true,
+    };
   }
 
   /** Returns the name that the file gives a process, or null if the file identifies it by number. */
@@ -92,13 +116,20 @@ export class Normaliser implements RecordTaker {
       warnings.addDoubt('no-end', null, doubt);
     }
     calls.addOutcomes(this.fields.inferOutcomes() ?? []);
-    calls.replay('concurrent', (event, line) => this.pass(event, { line, text: () => '' }));
+    calls.replay('concurrent', 'first', (event, line) => this.pass(event, { line, text: () => '' }));
   }
 
-  /** Passes the events to another taker, as if an operation that ends when another starts had come first. */
-  replayWithoutTies(taker: EventTaker): void {
-    this.calls!.replay('consecutive', (event, line) => taker.take(event, line));
-    taker.end?.();
+  /**
+   * Passes the events of a file of whole operations to another taker.
+   * @throws UsageError if the taker rejects an event
+   */
+  replay(taker: EventTaker, ties: Ties, reading: OutcomeReading): void {
+    try {
+      this.calls!.replay(ties, reading, (event, line) => taker.take(event, line));
+      taker.end?.();
+    } catch (error) {
+      throw new UsageError((error as Error).message);
+    }
   }
 
   private pass(event: ParsedEvent, place: Place): void {

@@ -15,7 +15,7 @@ export class OutcomeEvidence {
   /** Whether true and false count as outcomes. They say nothing in a field such as `cached`. */
   private readonly countsFlags: boolean;
   /** Whether the name says that true is a success, as `committed` does. */
-  private readonly namesSuccess: boolean;
+  readonly namesSuccess: boolean;
   private values = 0;
   private successes = 0;
   private others = 0;

@@ -74,7 +74,7 @@ function verdictLines(checked: CheckedTransactions, options: TransactionsReportO
   const { painter, columns, levels } = options;
   const { verdict, level, detail } = judgement;
   const start = `${paintOf(verdict, painter)(words[verdict][0]!)} ${verdict === 'fail' ? painter.bad(level) : level}  `;
-  const sentence = hang(start, wrap(detail, columns - level.length - 4));
+  const sentence = hang(start, wrap(printable(detail), columns - level.length - 4));
   if (verdict === 'inconclusive') return sentence;
   const each = levels.map((name) => (result.refuted.includes(name) ? painter.bad(`✖ ${name}`) : `✔ ${name}`));
   return [...sentence, '', ...flow(each, '  ', columns - 2).map((line) => `  ${line}`)];
