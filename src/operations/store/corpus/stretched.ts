@@ -12,7 +12,7 @@ import { GENERATED, type Subject, subjectOf } from '../../jobs/subject.ts';
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
 const TIMES = ['at', 'for', 'every', 'between', 'cooldown', 'down'];
 /** The fields that hold up a message or a write. Their effect outlasts the fault, and could break a correct system's deadline. */
-const DELAYS = ['delay', 'jitter', 'sync', 'slow'];
+const DELAYS = ['delay', 'jitter', 'sync'];
 
 /** Returns a scenario whose fault phase takes `factor` times as long, or null if that scenario is invalid. */
 export function stretched(subject: Subject, factor: number): Subject | null {
