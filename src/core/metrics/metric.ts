@@ -57,6 +57,8 @@ export interface Sample {
   readonly observedUs?: Microseconds;
   /** Set if the time is censored because a fault ended before the system had dealt with it. */
   readonly isCutShort?: true;
+  /** @internal The value if the service worked whenever nothing showed its state. It is set only if that is better. */
+  readonly bestCase?: number;
   /** The period whose length gives `value`, or `observedUs` if the sample is censored. */
   readonly period?: MeasuredPeriod;
   /** @internal For `lost-writes`, describes the lost write that was acknowledged first. */

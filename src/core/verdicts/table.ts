@@ -434,12 +434,12 @@ const bounds = {
   },
   'sample-cut-off': {
     says: ['the observed part meets the bound'],
-    when: 'A sample is only a [lower limit](metrics.md#lower-limits), which meets a bound on every sample.',
+    when: 'A sample is a [lower limit](metrics.md#lower-limits) or partly [unobserved](metrics.md#unobserved-time), and may meet its bound.',
     severity: 'inconclusive',
   },
   'statistic-cut-off': {
     says: ['the observed part meets the bound', 'samples are unfinished'],
-    when: 'Samples are only [lower limits](metrics.md#lower-limits), which meet a bound on a mean or a percentile.',
+    when: '[Such samples](metrics.md#lower-limits) may meet a bound on a mean or a percentile.',
     severity: 'inconclusive',
     except: { part: 'note' },
   },

@@ -1,8 +1,9 @@
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.ts';
-import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition } from '../metric.ts';
+import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition, type Sample } from '../metric.ts';
 import { clipped, type Period, totalOf } from '../timeline/periods.ts';
 import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.ts';
 import { invokedIn } from './invoked-in.ts';
+import { observedPartsOf } from './unobserved.ts';
 
 export const ABORTS = 'abort-rate';
 export const AVAILABILITY = 'availability';
@@ -66,7 +67,7 @@ export const availability = defineMetrics(
       if (!service.hasOperations) return {};
       return {
         [AVAILABILITY]: ifAny(window.fractionOf(isAnswered)),
-        [AVAILABLE_TIME]: [availableTime(run)],
+        [AVAILABLE_TIME]: [availableTimeSample(run)],
         [ABORTS]: protocol.transactions ? ifAny(window.fractionOf(isAbort)) : [],
         throughput: [window.rateOf(isAnswered)],
         ...faultRateSamples('throughput', run, throughputBetween(run), endOfStartUp(run)),
@@ -75,6 +76,12 @@ export const availability = defineMetrics(
     },
   }),
 );
+
+function availableTimeSample(run: MeasuredRun): Sample | number {
+  const value = availableTime(run);
+  const bestCase = availableTime(run, observedPartsOf(run.outages.periods, run));
+  return bestCase > value ? { value, fault: null, bestCase } : value;
+}
 
 /** The fraction of the time from the end of the start-up to `untilUs` that lies outside some outages. */
 export function availableTime(

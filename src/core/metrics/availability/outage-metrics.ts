@@ -1,11 +1,12 @@
+import type { ClientOperation } from '../../workloads/history-recorder.ts';
 import { cutShortIf, defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.ts';
 import { timesToDecision } from '../protocol/ballots.ts';
 import { returnsAwaitedReplica } from '../timeline/cut-short.ts';
 import type { Incident } from '../timeline/incidents.ts';
-import { lengthOf, NEVER } from '../timeline/periods.ts';
+import { clipped, lengthOf, longestOf, NEVER, type Period } from '../timeline/periods.ts';
 import { endedFaults } from './catch-up.ts';
 import type { Outage } from './outages.ts';
-import type { Service } from './service.ts';
+import { observedPartsOf, withBestCase } from './unobserved.ts';
 
 export const RECOVERY_TIME = 'recovery-time';
 /** The recovery time and its two parts. */
@@ -69,12 +70,12 @@ export const recovery = defineMetrics(
     return {
       samples: (run) => {
         const { incidents, service } = run;
-        const recoveries = incidents.map((incident) => ofIncident(incident, run, recoveryTimeOf(incident, service)));
+        const recoveries = incidents.map((incident) => ofIncident(incident, run, recoveryTimeOf(incident, run)));
         return {
           [RECOVERY_TIME]: service.hasOperations ? recoveries : untilDecision(run),
           'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
           'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
-          [UNAVAILABILITY]: incidents.map((incident) => ofIncident(incident, run, unavailabilityOf(incident, service))),
+          [UNAVAILABILITY]: incidents.map((incident) => ofIncident(incident, run, unavailabilityOf(incident, run))),
           [REDUNDANCY_TIME]: redundancyTimesOf(run),
           'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
         };
@@ -91,13 +92,27 @@ export function ofIncident({ faults, recovery, leaderless }: Incident, run: Meas
   return cutShortIf(isCutShort, sample);
 }
 
-function recoveryTimeOf({ recovery, unaskedUs, unfinished, mainFault }: Incident, service: Service): Sample {
+function recoveryTimeOf({ recovery, unaskedUs, outages, unfinished, mainFault }: Incident, run: MeasuredRun): Sample {
   const period = { fromUs: recovery.fromUs, untilUs: recovery.untilUs + unaskedUs, excludedUs: unaskedUs };
-  return periodSample(service.untilAnswer(period), mainFault.id, unfinished === 'nothing');
+  const sample = periodSample(run.service.untilAnswer(period), mainFault.id, unfinished === 'nothing');
+  return asLongestOf(outages, sample, run);
 }
 
-function unavailabilityOf({ longestStall, unfinished, mainFault }: Incident, service: Service): Sample {
-  return periodSample(service.untilAnswer(longestStall), mainFault.id, unfinished !== 'outage');
+function unavailabilityOf({ longestStall, outages, unfinished, mainFault }: Incident, run: MeasuredRun): Sample {
+  const sample = periodSample(run.service.untilAnswer(longestStall), mainFault.id, unfinished !== 'outage');
+  const stalls = outages.flatMap(({ fromUs, untilUs }) => clipped(run.disturbances.outageStalls, fromUs, untilUs));
+  return asLongestOf(stalls, sample, run);
+}
+
+/** If unobserved time interrupts the period of a sample, another period may be the longest in the best case. */
+function asLongestOf(
+  others: readonly Period[],
+  sample: Sample,
+  run: MeasuredRun,
+  operations?: readonly ClientOperation[],
+): Sample {
+  const parts = observedPartsOf([sample.period!, ...others], run, operations);
+  return withBestCase(sample, lengthOf(longestOf(parts, 0)));
 }
 
 function toleranceOf({ longestStall, downUs, unfinished, mainFault }: Incident, run: MeasuredRun): Sample {
@@ -136,13 +151,25 @@ export const outages = defineMetrics(
     },
   },
   ({ world }) => ({
-    samples: ({ service, outages: { measured } }) => {
+    samples: (run) => {
+      const { service, disturbances } = run;
+      const { measured } = run.outages;
       if (!service.hasOperations) return {};
       const sampleOf = ({ client, fromUs, lengthUs, goesOn }: Outage) => {
         const period = { fromUs, untilUs: fromUs + lengthUs, ...(client !== null && { client: world.nameOf(client) }) };
         return periodSample(service.untilAnswer(period), null, !goesOn);
       };
-      return { [LONGEST_OUTAGE]: [sampleOf(measured.ofService)], [CLIENT_OUTAGE]: measured.ofClients.map(sampleOf) };
+      const sampleOfClient = (outage: Outage) => {
+        // A shorter wait has no pause that could interrupt it, so this saves two passes over the history.
+        if (outage.lengthUs <= service.rule.outageThresholdUs) return sampleOf(outage);
+        const isOwn = ({ client }: Pick<ClientOperation, 'client'>) => client === outage.client;
+        const waits = service.waits.filter(isOwn).filter(({ fromUs }) => fromUs >= disturbances.measuredFromUs);
+        return asLongestOf(waits, sampleOf(outage), run, service.operations.filter(isOwn));
+      };
+      return {
+        [LONGEST_OUTAGE]: [asLongestOf(disturbances.outageStalls, sampleOf(measured.ofService), run)],
+        [CLIENT_OUTAGE]: measured.ofClients.map(sampleOfClient),
+      };
     },
   }),
 );

@@ -22,7 +22,7 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
  * |`several-outages`|The sum of an incident's outages||The outages|
  * |`background`|A stall that began while no fault was active|||
- * |`rare-requests`|The time after a fault until the service was seen to work|The longest time without a request||
+ * |`rare-requests`|The time after a fault until the service was seen to work|The unobserved part of that time||
  */
 export interface Caveat {
   readonly kind: CaveatKind;
@@ -36,6 +36,6 @@ export interface Caveat {
   readonly count?: number | undefined;
   /** For `still-failing`, the number of operations after the bound. */
   readonly outOf?: number | undefined;
-  /** True if the run gives reason to read the sample as `lengthUs`, and does not merely fail to exclude that. */
+  /** True if the run gives reason to read the sample as `lengthUs`, so that a bound must hold for that time too. */
   readonly isEvident: boolean;
 }

@@ -4,10 +4,12 @@
 import { firstIndex } from '../../base/collections/sorted.ts';
 import type { Microseconds, NodeId } from '../../sim/message.ts';
 import type { Wait } from '../availability/stalls.ts';
+import { unobservedPeriodsOf } from '../availability/unobserved.ts';
 import type { MeasuredRun } from '../metric.ts';
 import { firstAnswerAmong } from '../timeline/first-answer.ts';
 import type { Incident } from '../timeline/incidents.ts';
 import {
+  coverageOf,
   firstStartingFrom,
   lengthOf,
   longestOf,
@@ -23,7 +25,7 @@ import { slowPeriodsOf } from './slow.ts';
 import { stillFailing } from './still-failing.ts';
 
 /**
- * A gap between requests matters if it exceeds this fraction of both the measured time and the outage threshold.
+ * Unobserved time matters if it exceeds this fraction of both the measured time and the outage threshold.
  * Clients at 5 requests a second often leave 200 ms, which must not put every failover in doubt.
  */
 const NOTABLE_GAP = 0.25;
@@ -167,59 +169,24 @@ function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
   return [...caveats.filter(({ isEvident }) => isEvident), ...others.slice(0, 1)];
 }
 
-/**
- * Only a write shows that the service works, unless the clients never write. A vacancy shows that it does not, and so
- * does a read that fails or hangs.
- */
+/** A fault may have stopped the service until the first write after it, or the first read if no write follows. */
 function rareRequests(run: MeasuredRun): readonly Caveat[] {
-  const { incidents, service, disturbances } = run;
+  const { incidents, service } = run;
   if (incidents.length === 0) return [];
   const { outageThresholdUs } = service.rule;
-  const answers = service.writes.length > 0 ? service.usefulWrites : service.usefulAnswers;
-  const gaps = untestedGapsOf(run);
-  return incidents.flatMap((incident, index): Caveat[] => {
-    const { faults, mainFault, recovery, unaskedUs } = incident;
-    const answeredUs = firstAnswerAmong(answers, faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
-    // If a later interruption has decided the recovery time, the gaps before it do not matter.
-    if (answeredUs === NEVER || recovery.fromUs > answeredUs) return [];
-    const next = incidents[index + 1];
+  const unobservedUs = coverageOf(unobservedPeriodsOf(run));
+  return incidents.flatMap((incident): Caveat[] => {
+    const { faults, mainFault, recovery } = incident;
+    const lastFaultUs = faults.at(-1)!.fromUs;
+    const untilUs = firstAnswerAmong(service.usefulWrites, lastFaultUs)?.endedUs ?? service.firstAnswerTo(lastFaultUs);
+    if (untilUs === null) return [];
     const fromUs = startOf(incident);
-    const untilUs = Math.min(Math.max(answeredUs, recovery.untilUs), next === undefined ? NEVER : startOf(next));
-    const gap = longestOf(overlapping(gaps, fromUs, untilUs), fromUs, untilUs);
-    // If a late first request meets an outage, the service was probably down before that request too.
-    const isEvident =
-      untilUs - fromUs - lengthOf(recovery) > outageThresholdUs &&
-      overlapping(disturbances.outages, fromUs, Math.min(answeredUs, untilUs)).length > 0 &&
-      (unaskedUs > 0 || lengthOf(gap) > outageThresholdUs);
-    const leastUs =
-      lengthOf(recovery) === 0 ? outageThresholdUs : NOTABLE_GAP * Math.max(untilUs - fromUs, outageThresholdUs);
-    if (!isEvident && lengthOf(gap) <= leastUs) return [];
     const lengthUs = untilUs - fromUs;
-    return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs: lengthOf(gap), isEvident }];
+    // A longer interruption decides the recovery time in any case.
+    if (lengthUs < lengthOf(recovery)) return [];
+    const partUs = unobservedUs(fromUs, untilUs);
+    const leastUs = lengthOf(recovery) === 0 ? outageThresholdUs : NOTABLE_GAP * Math.max(lengthUs, outageThresholdUs);
+    if (partUs <= leastUs) return [];
+    return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs, isEvident: true }];
   });
-}
-
-/** The periods in which neither an operation in flight nor a vacancy shows whether the service works. */
-function untestedGapsOf({ service, vacancies, disturbances, endUs }: MeasuredRun): readonly Period[] {
-  const { operations, writes, rule } = service;
-  const gaps: Period[] = [];
-  let testedUntilUs = 0;
-  const addTest = (fromUs: Microseconds, untilUs: Microseconds) => {
-    if (fromUs > testedUntilUs) gaps.push({ fromUs: testedUntilUs, untilUs: fromUs });
-    testedUntilUs = Math.max(testedUntilUs, untilUs);
-  };
-  let next = 0;
-  const addVacanciesUpTo = (timeUs: Microseconds) => {
-    for (; next < vacancies.length && vacancies[next]!.fromUs <= timeUs; next += 1)
-      addTest(vacancies[next]!.fromUs, vacancies[next]!.untilUs);
-  };
-  operations.forEach((operation) => {
-    const { invokedUs, endedUs } = operation;
-    const isQuick = rule.isAnswer(operation) && endedUs! - invokedUs <= disturbances.limitUs;
-    if (isQuick && writes.length > 0 && !rule.isWrite(operation)) return;
-    addVacanciesUpTo(invokedUs);
-    addTest(invokedUs, endedUs ?? endUs);
-  });
-  addVacanciesUpTo(NEVER);
-  return gaps;
 }

@@ -257,19 +257,37 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
   const seed = evidence.firstOutside(index);
   // If the bound applies to the worst sample, running more seeds cannot reverse the result.
   const isOnWorst = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
-  const observed = compareWithBound(expectation, evidence.samples.lowerLimitsOf(metric), statistics.unit);
-  if (!tooLow && !observed.tooHigh) {
+  const doubt = doubtAboutMiss(all, expectation, index, tooLow);
+  if (doubt !== null) {
     return {
       kind: isOnWorst ? 'sample-cut-off' : 'statistic-cut-off',
       ...shown,
-      message: `${shown.message}, but the observed part meets the bound. Seed ${seed} may exceed it`,
-      remedy: howToObserveLonger(statistics, scenario),
+      message: `${shown.message}, but the observed part meets the bound. ${doubt.why}`,
+      remedy: doubt.remedy,
       seed,
       isAboutOneSeed: true,
     };
   }
   const isFinal = isOnWorst && evidence.samples.hasSettledOn(metric);
   return { kind: isFinal ? 'sample-out-of-bounds' : 'statistic-out-of-bounds', ...shown, seed };
+}
+
+/** Says why a bound that the samples miss may still hold. Returns null if the runs have shown that it does not. */
+function doubtAboutMiss(
+  { evidence, metrics, scenario }: Case,
+  expectation: MetricExpectation,
+  index: number,
+  tooLow: boolean,
+): { readonly why: string; readonly remedy: string } | null {
+  const { metric } = expectation;
+  const statistics = metrics[metric]!;
+  const { unit } = statistics;
+  const seed = evidence.firstOutside(index);
+  if (!tooLow && !compareWithBound(expectation, evidence.samples.lowerLimitsOf(metric), unit).tooHigh)
+    return { why: `Seed ${seed} may exceed it`, remedy: howToObserveLonger(statistics, scenario) };
+  const bestCases = evidence.bestCases(index);
+  if (bestCases === null || !compareWithBound(expectation, bestCases, unit).isMet) return null;
+  return { why: `In seed ${seed}, the service may have worked while no client asked`, remedy: "Raise 'clients.rate'" };
 }
 
 /** Describes a figure that falls on a censored sample by its lower limit. */

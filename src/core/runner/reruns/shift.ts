@@ -103,9 +103,11 @@ export function* runShifted(scenario: Scenario, run: RunResult, fraction: number
   if (result.virtualTimeUs < run.virtualTimeUs) return checked;
   // A sample may be censored only because the shift left too little of the run.
   const hasTime = roomUs - byUs > 2 * reactionUs;
-  // A time that was cut short would count as endless here.
+  // A time that was cut short would count as endless here. A rerun can fail a bound, so only its observed time counts.
   const valuesOf = (name: string) =>
-    (result.metrics[name] ?? []).filter(({ isCutShort }) => !isCutShort).map(({ value }) => value);
+    (result.metrics[name] ?? [])
+      .filter(({ isCutShort }) => !isCutShort)
+      .map(({ value, bestCase }) => bestCase ?? value);
   const samples = Object.fromEntries(
     names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)]),
   );

@@ -26,6 +26,10 @@ export class BoundWatch {
   seedsOutside = 0;
   /** @internal By fault entry, the length of the longest fault that ended undetected in less time than the bound allows. */
   readonly briefMisses = new Map<string, number>();
+  /** @internal The samples if the service worked whenever nothing showed its state. */
+  readonly bestCases = new SampleCounts();
+  /** @internal Whether that differs from the measured value for any sample. */
+  hasUnobservedTime = false;
   private readonly worstBy = new Map<string, Miss & MissedSample>();
   private readonly sizesBy = new Map<string, SeedSizes>();
   private readonly names: readonly string[];
@@ -54,12 +58,14 @@ export class BoundWatch {
       const samples: readonly Sample[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value, fault: null }))];
       const surely = new SampleCounts();
       for (const sample of samples) {
-        const { value, observedUs } = sample;
-        // A censored sample may still be within the bounds.
-        const isOpen = observedUs !== undefined && observedUs / 1000 <= (this.expectation.atMost ?? -1);
-        const miss = isOpen ? { kind: MISSES.open, size: observedUs } : this.missOf(sample);
+        const { value, observedUs, bestCase } = sample;
+        this.bestCases.add(bestCase ?? value ?? observedUs ?? null);
+        this.hasUnobservedTime ||= bestCase !== undefined;
+        const open = this.openValueOf(sample);
+        const isOpen = open !== undefined;
+        const miss = isOpen ? { kind: MISSES.open, size: observedUs ?? open } : this.missOf(sample);
         if (appliesToSamples(this.expectation)) isOutside ||= miss !== null && !isOpen;
-        else surely.add(isOpen ? Math.max(observedUs, (this.expectation.atLeast ?? 0) * 1000) : value);
+        else surely.add(open ?? value);
         if (miss !== null) this.addMiss(name, { ...miss, seed, sample, explanation });
         if (this.mayNeverEnd && value === null && observedUs === undefined)
           this.addUndetected(faults.find(({ id }) => id === sample.fault));
@@ -68,6 +74,15 @@ export class BoundWatch {
     }
     if (isOutside) this.seedsOutside += 1;
     return isOutside;
+  }
+
+  /** For a sample that misses the bounds as measured, but may be within them, the value at which it would be. */
+  private openValueOf({ value, observedUs, bestCase }: Sample): number | undefined {
+    const { expectation, unit } = this;
+    if (observedUs !== undefined && observedUs / 1000 <= (expectation.atMost ?? -1))
+      return Math.max(observedUs, (expectation.atLeast ?? 0) * 1000);
+    if (bestCase === undefined || !isOutside(expectation, unit, value)) return undefined;
+    return isOutside(expectation, unit, bestCase) ? undefined : bestCase;
   }
 
   /** An unfinished sample ranks by its observed part, which is the figure that its seed reports. */

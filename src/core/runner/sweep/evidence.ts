@@ -4,6 +4,7 @@ import type { RequestCount } from '../../metrics/availability/requests.ts';
 import type { Sample } from '../../metrics/metric.ts';
 import { type Metric, metricNamed, NO_FAULT } from '../../metrics/metric.ts';
 import { BLOCKED_TIME } from '../../metrics/protocol/in-doubt.ts';
+import type { SampleCounts } from '../../metrics/statistics/sample-counts.ts';
 import { SeedBatches } from '../../metrics/statistics/seed-batches.ts';
 import { lengthOf } from '../../metrics/timeline/periods.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -239,6 +240,12 @@ export class Evidence extends CheckTotals {
   firstOutside(expectation: number): number | null {
     const bound = this.bounds[expectation];
     return bound?.worstSeed(this.samples.meaningOf(bound.expectation.metric)) ?? null;
+  }
+
+  /** @internal See `BoundWatch.bestCases`. Returns null if they are the measured samples. */
+  bestCases(expectation: number): SampleCounts | null {
+    const bound = this.bounds[expectation];
+    return bound?.hasUnobservedTime ? bound.bestCases : null;
   }
 
   /** @internal The sample of `firstOutside`. */

@@ -80,16 +80,19 @@ const sample = v.pipe(
     value: v.nullish(finite),
     valueMs: v.nullish(time),
     observedMs: v.optional(time),
+    bestCase: v.optional(finite),
+    bestCaseMs: v.optional(time),
     isCutShort: v.exactOptional(v.literal(true)),
     period: v.exactOptional(period),
     firstLost: v.exactOptional(text),
     fault: v.nullable(count),
   }),
   v.check(({ value, valueMs }) => value !== undefined || valueMs !== undefined, 'a sample with a value'),
-  v.transform(({ value, valueMs, observedMs, ...rest }) => ({
+  v.transform(({ value, valueMs, observedMs, bestCaseMs, bestCase = bestCaseMs, ...rest }) => ({
     value: valueMs ?? value ?? null,
     ...rest,
     ...(observedMs !== undefined && { observedUs: observedMs }),
+    ...(bestCase !== undefined && { bestCase }),
   })),
 );
 

@@ -6,6 +6,7 @@ import { ABORTS, AVAILABLE_TIME } from '../../../metrics/availability/availabili
 import { GOODPUT } from '../../../metrics/availability/goodput-recovery.ts';
 import { LATENCY } from '../../../metrics/availability/operation-latency.ts';
 import {
+  CLIENT_OUTAGE,
   LONGEST_OUTAGE,
   RECOVERY_TIME,
   RECOVERY_TIMES,
@@ -19,7 +20,7 @@ import { faultsDuring } from '../../active-faults.ts';
 import { NO_REMEDY } from '../../facts/facts.ts';
 import type { RunResult } from '../../run-result.ts';
 import type { Finding, Rule, Totals, Wording } from '../rule.ts';
-import { boundsBrokenBy, metBounds } from './bounds.ts';
+import { boundsBrokenBy } from './bounds.ts';
 
 interface CaveatExample {
   readonly caveat: Caveat;
@@ -145,11 +146,10 @@ const CASES: readonly Case[] = [
   },
   {
     kind: 'rare-requests',
-    qualifies: [RECOVERY_TIME],
+    qualifies: [...RECOVERY_TIMES, UNAVAILABILITY, LONGEST_OUTAGE, CLIENT_OUTAGE],
     sentence: ({ lengthUs, partUs }) =>
       `The clients asked too rarely to measure downtime closely: for ${span(partUs!)} of the first ${span(lengthUs)} after the fault, nothing showed whether the service worked`,
-    isNotable: (tally, totals) =>
-      tally.lengths.count >= FREQUENT * totals.evidence.samples.of(RECOVERY_TIME).count || mayHideMiss(tally, totals),
+    isNotable: ({ lengths }, { evidence }) => lengths.count >= FREQUENT * evidence.samples.of(RECOVERY_TIME).count,
     remedy: "Raise 'clients.rate'",
   },
 ];
@@ -171,7 +171,9 @@ class CaveatTally {
       this.lengths.add(lengthUs);
       if (exceeds(this.longest)) this.longest = example();
       if (isEvident && exceeds(this.longestEvident)) this.longestEvident = example();
-      if (isEvident) evidentUs.set(fault, Math.max(lengthUs, evidentUs.get(fault) ?? 0));
+      if (!isEvident) continue;
+      // A sample of the whole run has no fault, and the caveats of every fault qualify it.
+      for (const owner of [fault, null]) evidentUs.set(owner, Math.max(lengthUs, evidentUs.get(owner) ?? 0));
     }
     for (const metric of qualifies) {
       for (const { value, fault } of metrics[metric] ?? []) {
@@ -218,12 +220,6 @@ function isCovered({ coveredBy = [] }: Case, { scenario }: Totals): boolean {
 function boundInDoubt(each: Case, { reread }: CaveatTally, totals: Totals): MetricExpectation | undefined {
   if (isCovered(each, totals)) return undefined;
   return [...reread].flatMap(([metric, samples]) => boundsBrokenBy(samples, metric, totals))[0];
-}
-
-/** Whether the service was first seen to work later than a bound allows. */
-function mayHideMiss({ longest }: CaveatTally, totals: Totals): boolean {
-  const longestMs = longest!.caveat.lengthUs / 1_000;
-  return metBounds(RECOVERY_TIME, totals).some(({ atMost }) => atMost !== null && longestMs > atMost);
 }
 
 function exceedsRecoveries({ longest }: CaveatTally, { evidence }: Totals): boolean {
