@@ -21,7 +21,7 @@ it('lists the anomalies that each level forbids', () => {
       return name === 'internal' ? index === 0 : weakest === level;
     }),
   );
-  expect(added.map((each) => each.filter((name) => name !== 'G2-item'))).toEqual(
-    expected.map((each) => each.filter((name) => name !== 'G2-item')),
-  );
+  // The row of snapshot isolation names the anomalies that it allows.
+  const allowed = anomalies.filter((name) => !anomalyNamed(name).refutes.includes('snapshot-isolation'));
+  expect(added).toEqual(expected.with(levels.indexOf('snapshot-isolation'), allowed));
 });

@@ -47,7 +47,8 @@ class Isolation implements Listener {
     const { verdict, detail } = checkLevel(result, this.level);
     if (verdict !== 'fail') {
       const gap = verdict === 'inconclusive' ? detail.replace(/\.$/, '') : uncommittedWrites(events, model);
-      if (gap !== null) this.context.needsTime!(gap, 'Give the clients more time without faults', true);
+      if (result.undecided.includes(this.level)) this.context.inconclusive(`${detail}. Use fewer clients or more keys`);
+      else if (gap !== null) this.context.needsTime!(gap, 'Give the clients more time without faults', true);
       // A weaker level lets two replicas answer a retried transaction from different states.
       if (this.level === 'strict-serializable') reportContradiction(this.context, model, (_f, steps) => steps);
       return;

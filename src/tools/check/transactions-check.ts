@@ -90,7 +90,7 @@ export class TransactionsCheck {
     const usesOrder = byClient || this.level === 'strict-serializable';
     if (!source.hasTies || !usesOrder) return { ...tied, restsOnTies: false };
     const untied = this.judgeLog(this.replayed(source, 'consecutive', reading));
-    const differs = tied.judgement.verdict === 'pass' && untied.judgement.verdict === 'fail';
+    const differs = tied.judgement.verdict === 'pass' && untied.judgement.verdict !== 'pass';
     return byClient && differs ? { ...untied, restsOnTies: false } : { ...tied, restsOnTies: differs };
   }
 

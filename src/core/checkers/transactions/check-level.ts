@@ -3,7 +3,7 @@ import type { TransactionsResult } from './result.ts';
 
 /**
  * The verdict for one isolation level. The verdict is `inconclusive` if nothing in the history could have violated the
- * level.
+ * level, or if the search for an order ran out of budget.
  */
 export interface LevelVerdict {
   readonly level: Level | SessionLevel;
@@ -14,7 +14,7 @@ export interface LevelVerdict {
 
 /** Checks whether a history violates an isolation level. */
 export function checkLevel(
-  { anomalies, strongest, counts }: TransactionsResult,
+  { anomalies, strongest, undecided, counts }: TransactionsResult,
   level: Level | SessionLevel,
 ): LevelVerdict {
   const names = anomalies.filter((anomaly) => refutes(anomaly, level)).map(({ name }) => name);
@@ -29,6 +29,8 @@ export function checkLevel(
     const why = counts.ok === 0 ? 'no transaction committed' : 'nothing was read, so nothing can be refuted';
     return { level, verdict: 'inconclusive', detail: why };
   }
+  if (undecided.includes(level))
+    return { level, verdict: 'inconclusive', detail: 'the search for an order of the transactions ran out of budget' };
   const more = strongest === level ? '' : `; the strongest level that is not refuted is ${strongest}`;
   return {
     level,

@@ -1,11 +1,12 @@
 import { AnomalyExplainer } from './anomaly-explainer.ts';
-import { type NamedCycle, nameCycles } from './cycle-anomalies.ts';
+import { DEFAULT_BUDGET, type NamedCycle, nameCycles } from './cycle-anomalies.ts';
 import type { CycleEdge } from './cycles.ts';
 import { DependencyGraph } from './dependency-graph.ts';
 import { WW_UNSURE } from './digraph.ts';
 import { type AnomalyName, anomalyNamed, type Level, levels, strongestOf } from './levels.ts';
 import { ListDependencies } from './list-dependencies.ts';
 import { findLostUpdates } from './lost-updates.ts';
+import { findOrderAnomalies } from './order-anomalies.ts';
 import { committedOf } from './outcomes.ts';
 import { RegisterDependencies } from './register-dependencies.ts';
 import type { Anomaly, TransactionCounts, TransactionsResult } from './result.ts';
@@ -14,7 +15,7 @@ import { addProcessOrder, addRealtimeOrder } from './time-orders.ts';
 import { FAIL, INFO, OK, OPEN, type TransactionLog } from './transaction-log.ts';
 
 export interface CheckingOptions {
-  /** The maximum number of edges to follow when searching for short cycles. The default is 50 million. */
+  /** The maximum number of edges to follow in a search for short cycles or for an order. The default is 50 million. */
   readonly budget?: number;
 }
 
@@ -22,23 +23,29 @@ export interface CheckingOptions {
  * Determines which isolation levels a transaction history violates (Adya, "Weak Consistency: A Generalized Theory and
  * Optimistic Implementations for Distributed Transactions", 1999; Kingsbury & Alvaro, "Elle: Inferring Isolation
  * Anomalies from Experimental Observations", 2020). Time and memory are linear in the size of the history, except for
- * the search for short cycles.
+ * the searches for short cycles and for an order.
  */
-export function checkTransactions(log: TransactionLog, { budget }: CheckingOptions = {}): TransactionsResult {
+export function checkTransactions(
+  log: TransactionLog,
+  { budget = DEFAULT_BUDGET }: CheckingOptions = {},
+): TransactionsResult {
   const committed = committedOf(log);
   const graph = new DependencyGraph(log.length);
   if (log.model === 'list-append') new ListDependencies(log, committed, graph).add();
   else new RegisterDependencies(log, committed, graph).add();
   addProcessOrder(log, committed, graph);
   addRealtimeOrder(log, graph);
-  const { cycles, shortest } = nameCycles(graph.build(), findLostUpdates(log, committed), budget);
+  const dependencies = graph.build();
+  const { cycles, shortest } = nameCycles(dependencies, findLostUpdates(log, committed), budget);
   const found = [...findSingleReads(log, committed), ...cycles.map((cycle) => findingOf(cycle))];
-  const anomalies = summarize(log, found);
+  const orders = findOrderAnomalies(log, committed, dependencies, found, budget);
+  const anomalies = summarize(log, [...found, ...orders.anomalies]);
   const refuted = new Set(anomalies.flatMap(({ refutes }) => refutes));
   return {
     counts: countsOf(log),
     anomalies,
     refuted: levels.filter((level) => refuted.has(level)),
+    undecided: orders.undecided,
     strongest: strongestOf(refuted),
     shortest,
   };

@@ -31,7 +31,7 @@ export interface NamedCycles {
   readonly shortest: boolean;
 }
 
-/** The default number of edges to follow when searching for short cycles, which takes a few seconds. */
+/** The default number of edges to follow in a search for short cycles or for an order, which takes a few seconds. */
 export const DEFAULT_BUDGET = 50_000_000;
 
 /**
@@ -62,6 +62,11 @@ const orders: readonly (readonly [Variant, number])[] = [
   ['-process', IN_SESSION],
   ['-realtime', IN_TIME | WW_IN_SESSION | RW_IN_SESSION],
 ];
+
+/** Returns the kinds of edges that hold under the assumptions of a variant. */
+export function kindsOf(variant: Variant): number {
+  return WRITES | WR | RW | orders.find(([each]) => each === variant)![1];
+}
 
 /**
  * Marks a component in which only write skew was found. Snapshot isolation allows write skew, so the component must be
@@ -102,7 +107,7 @@ class CycleNaming {
       this.nameComponents('G1c', variant, WRITES | WR | withoutRW);
       if (variant === '') this.nameLostUpdates();
       this.nameSingle(variant, order);
-      this.nameComponents('G2-item', variant, WRITES | WR | RW | order);
+      this.nameComponents('G2-item', variant, kindsOf(variant));
     }
     return { cycles: this.cycles, shortest: this.search.isExhaustive && this.doubledSearch.isExhaustive };
   }

@@ -35,7 +35,7 @@ export interface AnomalyDefinition {
   readonly refutes: readonly Level[];
 }
 
-/** The base anomalies by name. The `-process` and `-realtime` variants of cycles are derived from these. */
+/** The base anomalies by name. The `-process` and `-realtime` variants of cycles and orders are derived from these. */
 const definitions = {
   'garbage-read': { about: 'a read returned a value that was never written', refutes: all },
   'duplicate-read': { about: 'a read returned a list that contains the same element twice', refutes: all },
@@ -62,14 +62,20 @@ const definitions = {
     refutes: aboveCommitted,
   },
   'G2-item': { about: 'write skew: a cycle with adjacent anti-dependencies', refutes: withoutSkew },
+  'no-snapshot-order': {
+    about: 'no order of snapshots and commits explains the reads and writes',
+    refutes: aboveCommitted,
+  },
+  'no-serial-order': { about: 'no serial order explains the reads', refutes: withoutSkew },
 } as const satisfies Readonly<Record<string, AnomalyDefinition>>;
 
 /** The names of the anomalies, excluding variants. */
 export const anomalies = Object.keys(definitions) as readonly (keyof typeof definitions)[];
 
 export type CycleName = 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item';
+export type OrderName = 'no-snapshot-order' | 'no-serial-order';
 export type Variant = '' | '-process' | '-realtime';
-export type AnomalyName = keyof typeof definitions | `${CycleName}${Variant}`;
+export type AnomalyName = keyof typeof definitions | `${CycleName | OrderName}${Variant}`;
 
 const variants = {
   '-process': "when each process's transaction order is included",

@@ -1,4 +1,4 @@
-import type { AnomalyName, Level } from './levels.ts';
+import type { AnomalyName, Level, SessionLevel } from './levels.ts';
 
 /** A transaction that is part of an anomaly. */
 export interface ExplainedTransaction {
@@ -70,6 +70,8 @@ export interface TransactionsResult {
   /** The anomalies found, with the most severe first. */
   readonly anomalies: readonly Anomaly[];
   readonly refuted: readonly Level[];
+  /** The levels for which the search for an order ran out of budget. */
+  readonly undecided: readonly (Level | SessionLevel)[];
   /** The strongest isolation level that is not violated, or null if every level is violated. */
   readonly strongest: Level | null;
   /** True if each reported cycle is the shortest of its kind. */

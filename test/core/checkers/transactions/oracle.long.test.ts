@@ -40,11 +40,19 @@ function changed(value: unknown, random: Random): unknown {
   ]);
 }
 
-/** Returns true if every acknowledged append appears in some read. */
-function everythingWasRead(history: readonly HistoryEvent[]): boolean {
-  const steps = history.flatMap(({ type, value }) => (type === 'ok' ? (value as Step[]) : []));
-  const read = new Set(steps.flatMap(([f, , value]) => (f === 'r' ? (value as readonly unknown[]) : [])));
-  return steps.every(([f, , value]) => f === 'r' || read.has(value));
+/** Every read returns some write of its key. Such histories often have no cycle of known dependencies, but no order. */
+function arbitraryReads(seed: number): HistoryEvent[] {
+  const random = randomOf(seed);
+  const size = { clients: 3 + (seed % 4), transactions: 4, keys: 2, mostSteps: 2, fail: 0, info: 0, readAll: true };
+  const history = new Store({ ...size, model: 'rw-register', isolation: 'atomic' }, random).run();
+  const steps = history.flatMap(({ type, value }) => (type === 'invoke' ? (value as Step[]) : []));
+  const reread = ([f, key, value]: Step): Step => {
+    const writes = steps.filter((step) => step[0] === 'w' && step[1] === key);
+    return f === 'r' && writes.length > 0 ? [f, key, pick(random, writes)[2]] : [f, key, value];
+  };
+  return history.map((event) =>
+    event.type === 'ok' ? { ...event, value: (event.value as Step[]).map(reread) } : event,
+  );
 }
 
 /** The levels that can be checked by brute force. */
@@ -56,37 +64,29 @@ const oracles: readonly (readonly [Level | SessionLevel, (history: readonly Hist
   ['strong-session-snapshot-isolation', (history) => isSnapshotIsolated(history, true)],
 ];
 
-describe.each(['list-append', 'rw-register'] as const)('%s histories against the oracle', { timeout }, (model) => {
-  it('a level is refuted only if no order explains the history, and for lists always then', () => {
-    const tallies = oracles.map(() => ({ good: 0, bad: 0, missed: 0 }));
+describe.each([
+  ['lists', 'list-append', (seed: number) => smallHistory('list-append', seed)],
+  ['registers', 'rw-register', (seed: number) => smallHistory('rw-register', seed)],
+  ['registers with arbitrary reads', 'rw-register', arbitraryReads],
+] as const)('%s against the oracle', { timeout }, (_, model, historyOf) => {
+  it('a level is refuted exactly if no order explains the history', () => {
+    const tallies = oracles.map(() => ({ good: 0, bad: 0 }));
     for (let seed = 0; seed < HISTORIES; seed++) {
-      const history = smallHistory(model, seed);
-      const { anomalies } = judge(history, model);
+      const history = historyOf(seed);
+      const { anomalies, undecided } = judge(history, model);
+      expect(undecided).toEqual([]);
       oracles.forEach(([level, oracle], index) => {
-        const tally = tallies[index]!;
         const holds = oracle(history);
-        const isRefuted = anomalies.some((anomaly) => refutes(anomaly, level));
-        tally[holds ? 'good' : 'bad']++;
-        if (!holds && !isRefuted) tally.missed++;
-        // Lists reveal the full order, except that snapshot isolation leaves unread appends unordered.
-        const mayMiss =
-          model === 'rw-register' || (level.endsWith('snapshot-isolation') && !everythingWasRead(history));
-        if (isRefuted !== holds || (!holds && mayMiss)) return;
+        tallies[index]![holds ? 'good' : 'bad']++;
+        if (anomalies.some((anomaly) => refutes(anomaly, level)) !== holds) return;
         const events = history.map((event) => JSON.stringify(event)).join('\n');
         expect.fail(`seed ${seed}, ${level}: oracle ${holds}, found ${JSON.stringify(anomalies)} in\n${events}`);
       });
     }
-    // Both verdicts must occur often enough to be meaningful, and most register violations must be found.
-    for (const { good, bad, missed } of tallies) {
-      expect(good).toBeGreaterThan(HISTORIES / 5);
+    // Both verdicts must occur often enough to be meaningful.
+    for (const { good, bad } of tallies) {
+      expect(good).toBeGreaterThan(HISTORIES / 10);
       expect(bad).toBeGreaterThan(HISTORIES / 10);
-      expect(missed).toBeLessThan(bad / (model === 'list-append' ? 100 : 8));
     }
-    if (HISTORIES > 1000)
-      console.log(
-        model,
-        HISTORIES,
-        JSON.stringify(Object.fromEntries(oracles.map(([level], index) => [level, tallies[index]]))),
-      );
   });
 });

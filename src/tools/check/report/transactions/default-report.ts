@@ -76,7 +76,10 @@ function verdictLines(checked: CheckedTransactions, options: TransactionsReportO
   const start = `${paintOf(verdict, painter)(words[verdict][0]!)} ${verdict === 'fail' ? painter.bad(level) : level}  `;
   const sentence = hang(start, wrap(printable(detail), columns - level.length - 4));
   if (verdict === 'inconclusive') return sentence;
-  const each = levels.map((name) => (result.refuted.includes(name) ? painter.bad(`✖ ${name}`) : `✔ ${name}`));
+  const each = levels.map((name) => {
+    if (result.refuted.includes(name)) return painter.bad(`✖ ${name}`);
+    return `${result.undecided.includes(name) ? '◌' : '✔'} ${name}`;
+  });
   return [...sentence, '', ...flow(each, '  ', columns - 2).map((line) => `  ${line}`)];
 }
 
