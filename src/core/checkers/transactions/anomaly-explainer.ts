@@ -2,7 +2,18 @@ import { whoIs } from '../../base/text/process-names.ts';
 import { instant } from '../../base/text/quantities.ts';
 import { valueText } from '../../models/exact-json.ts';
 import type { CycleEdge } from './cycles.ts';
-import { PROCESS, REALTIME, RW, RW_IN_SESSION, RW_IN_TIME, WR, WW, WW_IN_SESSION, WW_UNSURE } from './digraph.ts';
+import {
+  PROCESS,
+  REALTIME,
+  RW,
+  RW_IN_SESSION,
+  RW_IN_TIME,
+  WR,
+  WR_AGAIN,
+  WW,
+  WW_IN_SESSION,
+  WW_UNSURE,
+} from './digraph.ts';
 import { DIVERGENT, INITIAL, UNKNOWN } from './list-orders.ts';
 import { committedOf } from './outcomes.ts';
 import type { ExplainedEdge, ExplainedTransaction } from './result.ts';
@@ -89,7 +100,7 @@ export class AnomalyExplainer {
       return { ...ends, kind: 'ww', key, why: this.overwriting(from, to, lastReason) };
     }
     const key = this.keyOf(reason);
-    if (kind === WR) return { ...ends, kind: 'wr', key, why: this.reads(from, to, reason) };
+    if (kind === WR || kind === WR_AGAIN) return { ...ends, kind: 'wr', key, why: this.reads(from, to, reason) };
     if (kind === RW) return { ...ends, kind: 'rw', key, why: this.missing(from, to, reason) };
     if (kind === RW_IN_TIME) return { ...ends, kind: 'rw', key, why: this.stale(from, to, reason) };
     if (kind === WW_IN_SESSION) {

@@ -9,6 +9,7 @@ import { findLostUpdates } from './lost-updates.ts';
 import { findOrderAnomalies } from './order-anomalies.ts';
 import { committedOf } from './outcomes.ts';
 import { RegisterDependencies } from './register-dependencies.ts';
+import { addRepeatedReads } from './repeated-reads.ts';
 import type { Anomaly, TransactionCounts, TransactionsResult } from './result.ts';
 import { findSingleReads, type ReadAnomaly } from './single-reads.ts';
 import { addProcessOrder, addRealtimeOrder } from './time-orders.ts';
@@ -33,6 +34,7 @@ export function checkTransactions(
   const graph = new DependencyGraph(log.length);
   if (log.model === 'list-append') new ListDependencies(log, committed, graph).add();
   else new RegisterDependencies(log, committed, graph).add();
+  addRepeatedReads(log, committed, graph);
   addProcessOrder(log, committed, graph);
   addRealtimeOrder(log, graph);
   const dependencies = graph.build();

@@ -11,6 +11,7 @@ import {
   RW_IN_SESSION,
   RW_IN_TIME,
   WR,
+  WR_AGAIN,
   WW,
   WW_IN_SESSION,
   WW_UNSURE,
@@ -41,7 +42,7 @@ export const DEFAULT_BUDGET = 50_000_000;
  * needs fewer assumptions is more informative.
  */
 export function nameCycles(graph: Digraph, lostUpdates: readonly LostUpdate[], budget = DEFAULT_BUDGET): NamedCycles {
-  const suspects = cyclicComponents(graph, WRITES | WR | RW | IN_SESSION | IN_TIME).flat();
+  const suspects = cyclicComponents(graph, WRITES | WR | WR_AGAIN | RW | IN_SESSION | IN_TIME).flat();
   if (suspects.length === 0) return { cycles: [], shortest: true };
   return new CycleNaming(inducedBy(graph, suspects), lostUpdates, budget).run();
 }
@@ -104,7 +105,7 @@ class CycleNaming {
       const withoutRW = order & ~ANTI_DEPENDENCIES;
       this.nameComponents('G0', variant, WW | withoutRW);
       this.nameComponents('G0', variant, WRITES | withoutRW);
-      this.nameComponents('G1c', variant, WRITES | WR | withoutRW);
+      this.nameComponents('G1c', variant, WRITES | WR | WR_AGAIN | withoutRW);
       if (variant === '') this.nameLostUpdates();
       this.nameSingle(variant, order);
       this.nameComponents('G2-item', variant, kindsOf(variant));

@@ -16,6 +16,8 @@ export const WW_UNSURE = 64;
 /** Dependencies between versions of a register whose order is known only from the order within a process. */
 export const WW_IN_SESSION = 128;
 export const RW_IN_SESSION = 256;
+/** A write-read dependency of a read that repeats an earlier access. Only `G1c` uses it. */
+export const WR_AGAIN = 512;
 export const ANTI_DEPENDENCIES = RW | RW_IN_TIME | RW_IN_SESSION;
 
 /**

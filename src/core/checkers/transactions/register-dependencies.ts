@@ -4,7 +4,7 @@ import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.ts';
 import { INITIAL, UNKNOWN } from './list-orders.ts';
 import { eachStep } from './outcomes.ts';
 import { type SessionOrder, sessionOrdersOf } from './session-orders.ts';
-import { OK, READ, type TransactionLog, WRITE } from './transaction-log.ts';
+import { OK, READ, REREAD, type TransactionLog, WRITE } from './transaction-log.ts';
 import { NONE } from './versions.ts';
 
 /**
@@ -105,7 +105,8 @@ export class RegisterDependencies {
 /** Returns a transaction's read of a key if that was its first access to the key, and otherwise `NONE`. */
 function firstReadOf(log: TransactionLog, transaction: number, key: number): number {
   for (let step = log.firstStep.at(transaction); step < log.lastStepOf(transaction); step++) {
-    if (log.key.at(step) === key) return log.role.at(step) === READ ? step : NONE;
+    if (log.key.at(step) !== key || log.role.at(step) === REREAD) continue;
+    return log.role.at(step) === READ ? step : NONE;
   }
   return NONE;
 }

@@ -190,13 +190,26 @@ export class TransactionLog implements EventSink {
       if (code !== this.versions.codeOf(this.version.at(number))) throw this.otherStep(step, number);
       return { key, isRead, content: [code] };
     }
-    if (step.value === null && this.nil === 'unknown') return { key, isRead, content: null };
+    if (step.value === null && this.nil === 'unknown') {
+      if (this.role.at(number) === READ) this.passOnFirstRead(number);
+      return { key, isRead, content: null };
+    }
     this.reads++;
     return {
       key,
       isRead,
       content: this.model === 'list-append' ? this.readList(step, number) : this.readRegister(step, number),
     };
+  }
+
+  /** If the result of a first read is unknown, a read that directly repeats it takes its place. */
+  private passOnFirstRead(read: number): void {
+    const end = this.lastStepOf(this.transactionOf(read));
+    let next = read + 1;
+    while (next < end && this.key.at(next) !== this.key.at(read)) next++;
+    if (next === end || this.role.at(next) !== REREAD) return;
+    this.role.set(read, REREAD);
+    this.role.set(next, READ);
   }
 
   private readList({ value }: MicroOperation, step: number): readonly number[] {
