@@ -62,6 +62,7 @@ const fields: Readonly<Record<keyof ProtocolDefinition, Rule>> = {
   lies: rules.optional(rules.callables),
   tolerates: rules.optional(rules.callable),
   timing: rules.optional(rules.record),
+  stopsWithoutReplica: rules.optional(rules.callable),
   responseQuorum: rules.optional(rules.callable),
   leastCluster: rules.optional(rules.record),
   progressDespite: rules.optional(rules.callable),

@@ -262,6 +262,8 @@ export interface ProtocolDefinition {
    * trial runs with the default options, and requires progress only during the faults from which those runs recovered.
    */
   readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
+  /** @internal Whether these options let the loss of one replica stop the service, whatever a hunt's probe suggests. */
+  readonly stopsWithoutReplica?: (options: Readonly<Record<string, unknown>>, replicas: number) => boolean;
   /** @internal Returns how many replicas take part in a response, if `progressDespite` and `tolerates` do not tell. */
   readonly responseQuorum?: (options: Readonly<Record<string, unknown>>, replicas: number) => number;
   /** @internal Permanent faults that take this away exceed what the protocol tolerates. */

@@ -88,6 +88,7 @@ export const hashRing = defineBuiltInProtocol<
   promises: ({ placement }) =>
     properties.map(({ name }) => name).filter((name) => placement !== 'modulo' || name !== monotone.name),
   liveness: [progress, fullyReplicated],
+  stopsWithoutReplica: ({ replicas }) => replicas === 1,
   losses: (world) => new LostWrites(world),
   metrics: [moves],
   warnings: warningsFor,

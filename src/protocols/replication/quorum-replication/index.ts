@@ -54,6 +54,12 @@ function ineffectiveOptions(options: Readonly<Record<string, unknown>>, { nodes 
   return ["'sloppy' has no effect if every node is a replica, because there are no fallback nodes"];
 }
 
+/** A sloppy quorum can use any node in place of a replica. */
+function stopsWithoutReplica(options: Readonly<Record<string, unknown>>, nodes: number): boolean {
+  const { replicas, read, write, sloppy } = options as QuorumOptions;
+  return Math.max(read, write) >= (sloppy ? nodes : Math.min(replicas, nodes));
+}
+
 function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {
   const { replicas, read, write } = options as QuorumOptions;
   const cases: readonly (readonly [boolean, string])[] = [
@@ -100,6 +106,7 @@ export const quorumReplication = defineBuiltInProtocol<QuorumMessage | Request, 
   ],
   promises: promisesOf,
   liveness: [progress, handedOver, repaired],
+  stopsWithoutReplica,
   promisesEventually: promisedInTime,
   warnings: warningsFor,
   ineffectiveOptions,

@@ -201,7 +201,7 @@ class Probe {
     // A detector that has noticed one crash is meant to notice the others, so missing one must not spare it the test.
     const hasDetected = this.missing === 'suspicion' && !isAssumed;
     // Likewise, a cluster that elects a successor is meant to serve its clients without the old leader.
-    const claimsFailover = recovers || hasDetected || this.missing === 'service';
+    const claimsFailover = !this.isMeantToStop && (recovers || hasDetected || this.missing === 'service');
     return {
       timeoutUs,
       isAssumed,
@@ -251,7 +251,7 @@ class Probe {
       const { leaderUs, suspicionUs = 0, responseUs = 0 } = this.reactions;
       const outageUs = this.showsTimeout(responseUs, recovers) ? responseUs : 0;
       reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
-      if (!recovers && hasCrashed && !this.run.hasFailed) {
+      if (!recovers && hasCrashed && !this.run.hasFailed && !this.isMeantToStop) {
         if (isElected && leaderUs === undefined) this.missing = 'successor';
         else if (isElected && this.hasStoppedServing) this.missing = 'service';
         else if (isDetector && !this.hasClients) this.missing = 'suspicion';
@@ -346,6 +346,12 @@ class Probe {
   private get allClientsProgress(): boolean {
     if (this.operations?.haveRecovered === false) return false;
     return this.simulation.clients.every((client) => (this.completed.get(client) ?? 0) >= 3);
+  }
+
+  /** Whether the protocol says that it cannot do without a replica. A lucky trial does not contradict that. */
+  private get isMeantToStop(): boolean {
+    const { protocol, options } = this.scenario;
+    return protocol.stopsWithoutReplica?.(options, replicasOf(this.scenario, this.simulation).length) === true;
   }
 
   /**

@@ -25,9 +25,11 @@ export function timeoutOf(profile: Profile): Pick<HuntEvidence, 'timeout'> {
 
 export function calibrationFacts(subject: Subject, profile: Profile): readonly Fact[] {
   if (profile.missing === undefined) return [];
-  const consequence = consequenceOf(profile);
-  const message = `in the probe, ${SYMPTOMS[profile.missing]}. ${consequence}`;
-  if (isIntended(profile.missing, BaseScenario.of(subject))) return [{ kind: 'intended-in-probe', message }];
+  const symptom = `in the probe, ${SYMPTOMS[profile.missing]}`;
+  const message = `${symptom}. ${consequenceOf(profile)}`;
+  // What is intended is no bug, but an assumed timeout still limits the hunt.
+  if (isIntended(profile.missing, BaseScenario.of(subject)))
+    return [{ kind: 'intended-in-probe', message: profile.isAssumed ? message : symptom }];
   const experiment = profile.missing === 'start' ? 'without faults' : 'with that crash';
   const remedy = `Run a scenario ${experiment} to see why. If it is intended, write this under 'expect': implied: []`;
   // The operations of clients are evidence even if the faults are short.
