@@ -10,7 +10,7 @@ import { withoutPause } from '../src/core/runner/turns.ts';
 import { defaultRegistry } from '../src/operations/default-registry.ts';
 import { protocols } from '../src/protocols/registry.ts';
 import { BaseScenario } from '../src/tools/hunt/generate/base-scenario.ts';
-import { runGenerated } from '../src/tools/hunt/generate/hunt-job.ts';
+import { endsScenario, runGenerated, versionOf } from '../src/tools/hunt/generate/hunt-job.ts';
 import { probe } from '../src/tools/hunt/generate/probe.ts';
 import { SEEDS_PER_SCENARIO } from '../src/tools/hunt/generate/result.ts';
 import { ScenarioGenerator } from '../src/tools/hunt/generate/scenario-generator.ts';
@@ -69,6 +69,7 @@ function* runs(protocol, bug, name, cap) {
     const generated = generator.of(seed);
     const reduced = {
       screening: checked(generated.screening),
+      confirmation: generated.confirmation && (() => ({ scenario: checked(generated.confirmation().scenario) })),
       get scenario() {
         return checked(generated.scenario);
       },
@@ -79,8 +80,8 @@ function* runs(protocol, bug, name, cap) {
     const seconds = cpuSeconds() - start;
     if (isVacuous(result)) continue;
     yield { seconds, seed, result, generated };
-    // As in a real hunt, an inconclusive seed ends its scenario.
-    if (result.verdict === 'inconclusive') seed = Math.ceil(seed / SEEDS_PER_SCENARIO) * SEEDS_PER_SCENARIO;
+    // As in a real hunt, a seed that a checker cannot decide ends its scenario.
+    if (endsScenario(result)) seed = Math.ceil(seed / SEEDS_PER_SCENARIO) * SEEDS_PER_SCENARIO;
   }
 }
 
@@ -92,7 +93,8 @@ function huntCorrect(protocol, cap) {
     if (result.verdict === 'pass') continue;
     process.exitCode = 1;
     const [{ property, message, why }] = [...result.violations, ...result.inconclusive];
-    const { kind, document } = generated;
+    const { kind } = generated;
+    const { document } = versionOf(generated, result.version);
     console.log(`${protocol.name}, seed ${seed} (${kind}), ${result.verdict}: ${property}: ${message ?? why}`);
     console.log(JSON.stringify({ ...document, run: { ...document.run, seeds: [seed] } }));
   }

@@ -120,8 +120,8 @@ export interface RunResult {
   readonly impliedOutcomes?: RunResult['eventually'];
   /** @internal In a hunt, the properties that had something to examine. */
   readonly exercised?: readonly string[];
-  /** @internal In a hunt, set if the run is of the shorter version of its scenario. */
-  readonly isScreening?: true;
+  /** @internal In a hunt, set if the run is of another version of its generated scenario. */
+  readonly version?: 'screening' | 'confirmation';
   /** @internal In a hunt, the kinds of scenario that this seed would have had, if they had fitted the fixed fields. */
   readonly droppedKinds?: readonly string[];
   /** The value of `expect.mayStop` that would accept what has stopped in this seed. Absent if none is needed. */

@@ -191,12 +191,15 @@ describe('generated scenarios', () => {
     expect(firstViolation(generator, 'rivals', 400)).toBe('linearizable');
   });
 
-  it.each([
-    ['byzantine-generals', 'silence-is-consent', 'ic1-same-plan', 'cascade'],
-    ['phi-accrual', 'outage-in-window', 'strong-completeness', 'second-failure'],
-    ['phi-accrual', 'own-pause-counted', 'strong-completeness', 'second-failure'],
-  ])('expose the bug %s %s through %s', (use, bug, property, kind) => {
-    expect(firstViolation(generatorOf({ protocol: { use }, bug }), kind, 1000)).toBe(property);
+  it('expose the bug byzantine-generals silence-is-consent through ic1-same-plan', () => {
+    const generator = generatorOf({ protocol: { use: 'byzantine-generals' }, bug: 'silence-is-consent' });
+    expect(firstViolation(generator, 'cascade', 1000)).toBe('ic1-same-plan');
+  });
+
+  it.each(['outage-in-window', 'own-pause-counted'])('expose the late detection of %s under a written limit', (bug) => {
+    const eventually = [{ 'strong-completeness': true, within: '2s', after: 'settle' }];
+    const generator = generatorOf({ protocol: { use: 'phi-accrual' }, bug, expect: { eventually } });
+    expect(firstViolation(generator, 'second-failure', 1000)).toBe('strong-completeness');
   });
 
   it('count a replica that catches up late as slow convergence, not as a failure', () => {

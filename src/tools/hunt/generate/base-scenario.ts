@@ -9,7 +9,7 @@ import { type Document, loadScenarios, type Registry } from '../../../core/scena
 import { type LivenessChecks, livenessChecks } from '../../../core/scenario/liveness-checks.ts';
 import { withExpectationsOf } from '../../../core/scenario/load.ts';
 import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.ts';
-import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
+import { hasDeadline, hasDefaultLimit } from '../../../core/scenario/sections/eventually.ts';
 import { drawnFrom } from '../../../core/scenario/sections/topology.ts';
 import { withScaledDefaults } from '../../../core/scenario/time-scale.ts';
 import type { Microseconds } from '../../../core/sim/message.ts';
@@ -174,6 +174,11 @@ export class BaseScenario {
 
   lists(name: string): boolean {
     return this.listedLiveness.some(({ property }) => property === name);
+  }
+
+  /** Whether the user has written a `within` for a property, which may be `forever`. */
+  statesLimit(name: string): boolean {
+    return this.listedLiveness.some((each) => each.property === name && !hasDefaultLimit(each));
   }
 
   /** The time that a property's definition or the user's scenario allows for it. */

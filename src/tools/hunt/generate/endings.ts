@@ -90,11 +90,10 @@ export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
   return { document, scenario: base.load(document).scenarios[0]! };
 }
 
-/** Replaces the liveness expectations, which must all start with the settle phase. */
+/** Replaces the liveness expectations, which must all have their default limits. */
 function withEventually({ document, scenario }: Draft, expectations: readonly EventuallyExpectation[]): Document {
-  const eventually = expectations.map(({ property, withinUs }) => ({
+  const eventually = expectations.map(({ property }) => ({
     [property]: findLiveness(property, scenario.protocol)!.value ?? true,
-    within: inUs(withinUs),
     after: 'settle',
   }));
   return { ...document, expect: { ...(document.expect as Document), eventually } };

@@ -1,8 +1,9 @@
 import { progress } from '../../../core/checkers/liveness/progress.ts';
-import { usualWithinUs } from '../../../core/checkers/liveness/property.ts';
+import { type LivenessProperty, usualWithinUs } from '../../../core/checkers/liveness/property.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import { deadlineAllowanceUs } from '../../../core/scenario/recovery-allowance.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Microseconds } from '../../../core/sim/message.ts';
 import type { BaseScenario } from './base-scenario.ts';
 import { CONFIRMATION, timedProperties } from './checks/selection.ts';
 import type { Profile } from './profile.ts';
@@ -16,10 +17,20 @@ export const RECOVERY = 8;
  */
 const STARTUPS = 3;
 
+/** The part of the bound by which the settle phase outlasts a deadline. */
+const SETTLE_MARGIN = 1 / 8;
+
+/** Versions of a scenario that differ only in how long the cluster may stall. A seed that passes one skips the others. */
+interface Versions {
+  /** Null if the settle phase is fixed. */
+  readonly short: Document | null;
+  readonly long: Document;
+  /** The limits of the other two are estimates, which fail no seed. This version states only those of the user. */
+  readonly confirmation: Document;
+}
+
 /**
- * Returns two versions of a scenario with liveness expectations. The versions differ only in how long the cluster may
- * stall. If a seed passes the short version, it need not run in the long one. `short` is null if the settle phase is
- * fixed.
+ * Adds liveness expectations to a scenario.
  *
  * @param isThroughout whether progress is required during the fault phase too
  */
@@ -28,7 +39,7 @@ export function withLiveness(
   base: BaseScenario,
   profile: Profile,
   isThroughout: boolean,
-): { readonly short: Document | null; readonly long: Document } {
+): Versions {
   const properties = timedProperties({ document, scenario }, base, profile);
   const observedUs = Math.max(RECOVERY * profile.timeoutUs, STARTUPS * profile.startupUs);
   const recoveryUs = Math.ceil(observedUs / 100_000) * 100_000;
@@ -43,19 +54,52 @@ export function withLiveness(
     ...properties.filter(isOnlyListed).map((property) => Math.ceil(base.leastWithinUs(property) / CONFIRMATION)),
   );
   const { settleUs } = base.fixedRun;
-  const version = (factor: number): Document => {
+  const version = (
+    factor: number,
+    limitOf: (property: LivenessProperty, estimateUs: Microseconds) => Limit,
+  ): Document => {
     const withinUs = boundUs * factor;
-    const eventually = properties.map(({ name, value = true }) =>
-      isThroughout && name === progress.name
-        ? { [name]: value, within: inUs(2 * boundUs), after: 'anytime' }
-        : { [name]: value, within: inUs(withinUs), after: 'settle' },
+    const deadlines = (factor === 0 ? [] : properties).map((property) =>
+      isThroughout && property === progress
+        ? { property, limitUs: limitOf(property, 2 * boundUs), after: 'anytime' }
+        : { property, limitUs: limitOf(property, withinUs), after: 'settle' },
     );
+    const limitsUs = deadlines.flatMap(({ limitUs, after }) =>
+      after === 'settle' && typeof limitUs === 'number' ? limitUs : [],
+    );
+    const longestUs = Math.max(withinUs, ...limitsUs);
     return {
       ...document,
-      run: { ...(document.run as Document), settle: inUs(settleUs ?? withinUs + boundUs / 8) },
-      expect: { ...(document.expect as Document), eventually: factor === 0 ? [] : eventually },
+      run: { ...(document.run as Document), settle: inUs(settleUs ?? longestUs + SETTLE_MARGIN * boundUs) },
+      expect: { ...(document.expect as Document), eventually: deadlines.map(entryOf) },
     };
   };
-  if (settleUs === null) return { short: version(1), long: version(CONFIRMATION) };
-  return { short: null, long: version(Math.min(CONFIRMATION, Math.floor(settleUs / boundUs))) };
+  const longFactor = settleUs === null ? CONFIRMATION : Math.min(CONFIRMATION, Math.floor(settleUs / boundUs));
+  return {
+    short: settleUs === null ? version(1, (_, estimateUs) => estimateUs) : null,
+    long: version(longFactor, (_, estimateUs) => estimateUs),
+    confirmation: version(longFactor, (property, estimateUs) => userLimitOf(property, estimateUs, base)),
+  };
+}
+
+/** Null stands for the default limit. */
+type Limit = Microseconds | 'forever' | null;
+
+/** A written limit suits the user's own faults, so the generated ones get at least the estimate. */
+function userLimitOf(property: LivenessProperty, estimateUs: Microseconds, base: BaseScenario): Limit {
+  const listed = base.listedLiveness.filter((each) => each.property === property.name);
+  const isWritten = property.usualWithinUs !== undefined || listed.some(({ hasWrittenLimit }) => hasWrittenLimit);
+  if (isWritten) return Math.max(estimateUs, base.leastWithinUs(property));
+  return base.statesLimit(property.name) ? 'forever' : null;
+}
+
+function entryOf(deadline: {
+  readonly property: LivenessProperty;
+  readonly limitUs: Limit;
+  readonly after: string;
+}): Document {
+  const { property, limitUs, after } = deadline;
+  const entry = { [property.name]: property.value ?? true };
+  if (limitUs === 'forever') return { ...entry, within: limitUs };
+  return { ...entry, ...(limitUs !== null && { within: inUs(limitUs) }), after };
 }

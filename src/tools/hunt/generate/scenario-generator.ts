@@ -1,6 +1,7 @@
 import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { hasDefaultLimit } from '../../../core/scenario/sections/eventually.ts';
 import { Draws } from '../../../core/sim/random/draws.ts';
 import { randomStream } from '../../../core/sim/random/random.ts';
 import type { BaseScenario } from './base-scenario.ts';
@@ -59,6 +60,8 @@ export interface GeneratedScenario extends Draft {
   readonly screening?: Scenario;
   /** The shorter version as data. */
   readonly screeningDocument?: Document;
+  /** Returns the version without the hunt's own time limits. It judges a seed that has missed one of them. */
+  readonly confirmation?: () => Draft;
   /** True unless the user has set the length of the settle phase, or a single server has no replica that could repair it. */
   readonly awaitsRepairs?: boolean;
 }
@@ -197,11 +200,12 @@ export class ScenarioGenerator {
         return this.screened(strategy.name, draft, withLongSettle(draft, profile, base));
       // Unlike a routine operation, a written fault may rightly stop the service while it lasts.
       const isThroughout = strategy.liveness === 'throughout' && base.limits === null;
-      const { short, long } = withLiveness(draft, base, profile, isThroughout);
+      const { short, long, confirmation } = withLiveness(draft, base, profile, isThroughout);
       const first = base.validated(short ?? long);
       if (first !== null)
         return this.screened(strategy.name, { document: short ?? long, scenario: first }, short && long, {
           isReliable: true,
+          confirmation,
         });
     }
     this.dropped.push(strategy.name);
@@ -218,9 +222,15 @@ export class ScenarioGenerator {
       if (scenario === null || !promisesEnough(base, scenario, draws) || checksTooMuch(base, scenario)) continue;
       if ([isHardToCheck, missesFinalReads, resendsUnasked].some((is) => is(base, scenario))) continue;
       const draft = { document, scenario };
-      if (scenario.clients.untilUs != null) return this.screened('one-off', withoutProgress(draft, base), null);
+      // These scenarios have the default limits, which must give way to those of the user.
+      const hasUserLimits = scenario.expect.eventually.some(
+        (entry) => hasDefaultLimit(entry) && base.statesLimit(entry.property),
+      );
+      const versions = hasUserLimits ? { confirmation: withLiveness(draft, base, profile, false).confirmation } : {};
+      if (scenario.clients.untilUs != null)
+        return this.screened('one-off', withoutProgress(draft, base), null, versions);
       const needsSettling = !capabilitiesOf(protocol).isDeclared || scenario.clients.workload?.endsWith !== undefined;
-      return this.screened('one-off', draft, needsSettling ? withLongSettle(draft, profile, base) : null);
+      return this.screened('one-off', draft, needsSettling ? withLongSettle(draft, profile, base) : null, versions);
     }
     this.dropped.push('one-off');
     const document = base.complete({ expect: { eventually: [] } });
@@ -235,7 +245,7 @@ export class ScenarioGenerator {
     kind: string,
     draft: Draft,
     longer: Document | null,
-    { isReliable = false } = {},
+    { isReliable = false, confirmation }: { readonly isReliable?: boolean; readonly confirmation?: Document } = {},
   ): GeneratedScenario {
     const { base } = this;
     const { profile } = this.settings;
@@ -244,6 +254,10 @@ export class ScenarioGenerator {
     const short = complete(draft.document);
     const first = short === draft.document ? draft.scenario : base.withExpectations(draft.scenario, short);
     let loaded = document === null ? first : undefined;
+    const load = (version: Document): Draft => {
+      const whole = complete(withTimeForTests(version, profile, base) ?? version);
+      return { document: whole, scenario: base.load(whole).scenarios[0]! };
+    };
     const generated: GeneratedScenario = {
       kind,
       dropped: this.dropped,
@@ -253,6 +267,7 @@ export class ScenarioGenerator {
         loaded ??= base.load(generated.document).scenarios[0]!;
         return loaded;
       },
+      ...(confirmation !== undefined && { confirmation: () => load(confirmation) }),
       awaitsRepairs: base.fixedRun.settleUs === null && !(profile.programs !== undefined && base.isOneDurableProgram),
     };
     return generated;

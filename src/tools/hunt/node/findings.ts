@@ -20,7 +20,7 @@ import type { WorkerPool } from '../../../operations/workers/pool.ts';
 import { Stop } from '../../../operations/workers/stop.ts';
 import { continueCommand } from '../../../report/counterexample/shrunk.ts';
 import type { StopName } from '../../../report/results/shrinking.ts';
-import { generatorOf } from '../generate/hunt-job.ts';
+import { generatorOf, versionOf } from '../generate/hunt-job.ts';
 import type { Finding } from '../generate/result.ts';
 import type { GeneratorSettings } from '../generate/scenario-generator.ts';
 import { type Failure, isAboutGeneratedTimeout } from '../generate/tally.ts';
@@ -161,8 +161,7 @@ export async function shrunkDraft(
 ): Promise<Omit<Draft, 'artifact'>> {
   const { seed, run } = failure;
   const { strict, signal } = plan;
-  const isScreening = stop !== undefined && run?.isScreening;
-  const { subject } = generatedFor(seed, plan, isScreening);
+  const { subject } = generatedFor(seed, plan, run?.version);
   const options = {
     stop,
     otherProperties,
@@ -180,7 +179,7 @@ export async function shrunkDraft(
           (result) => result.shrunk,
           (error) => warn(error, plan),
         );
-  const text = shrunk?.text ?? unshrunkText(failure, output, plan, isScreening);
+  const text = shrunk?.text ?? unshrunkText(failure, output, plan);
   const message = shrunk?.after.violation.message ?? failure.message;
   const cutOffAfter = !canShrink || shrunk?.end === 'minimal' ? null : (shrunk?.runs ?? 0);
   return {
@@ -201,12 +200,11 @@ export async function shrunkDraft(
  * @param output a path in the directory in which the scenario will be saved
  */
 export function unshrunkText(
-  { seed, property, message }: Failure,
+  { seed, property, message, run }: Failure,
   output: string | undefined,
   plan: GeneratingPlan,
-  isScreening = false,
 ): string {
-  const { subject, document } = generatedFor(seed, plan, isScreening);
+  const { subject, document } = generatedFor(seed, plan, run?.version);
   const whole = {
     scenario: subject.scenario.name,
     ...document,
@@ -219,11 +217,10 @@ export function unshrunkText(
 function generatedFor(
   seed: number,
   plan: GeneratingPlan,
-  isScreening = false,
+  version: RunResult['version'],
 ): { readonly subject: Subject; readonly document: Document } {
   const generated = generatorOf(plan.subject, plan.settings).of(seed);
-  const scenario = isScreening ? generated.screening! : generated.scenario;
-  const document = isScreening ? generated.screeningDocument! : generated.document;
+  const { scenario, document } = versionOf(generated, version);
   return { subject: derivedSubject(scenario, document, plan), document };
 }
 
@@ -234,7 +231,7 @@ export function derivedSubject(scenario: Scenario, document: Document, plan: Sav
 
 /** Saves a run with its generated scenario. Returns the artifact's path, or null if nothing was written. */
 export function saveArtifact(run: RunResult, plan: FindingsPlan): Promise<string | null> {
-  return saveRun(generatedFor(run.seed, plan).subject, run, String(run.seed), plan);
+  return saveRun(generatedFor(run.seed, plan, run.version).subject, run, String(run.seed), plan);
 }
 
 /** @param id distinguishes the artifact's name from those of the hunt's other runs */

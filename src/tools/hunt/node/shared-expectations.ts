@@ -4,7 +4,7 @@ import type { Fact } from '../../../core/runner/facts/facts.ts';
 import { hasPermanentFault } from '../../../core/runner/liveness/permanent-faults.ts';
 import type { Document } from '../../../core/scenario/index.ts';
 import type { EventuallyExpectation, Scenario } from '../../../core/scenario/scenario.ts';
-import { hasDeadline } from '../../../core/scenario/sections/eventually.ts';
+import { hasDeadline, hasDefaultLimit } from '../../../core/scenario/sections/eventually.ts';
 import type { Subject } from '../../../operations/jobs/subject.ts';
 import { labelOf } from '../../../report/label.ts';
 import { inUs } from '../generate/random-options.ts';
@@ -29,7 +29,7 @@ function entryFor(expectation: EventuallyExpectation, { protocol }: Scenario): D
   if (!hasDeadline(expectation)) return { ...entry, within: 'forever' };
   return {
     ...entry,
-    within: inUs(withinUs),
+    ...(!hasDefaultLimit(expectation) && { within: inUs(withinUs) }),
     after: after.kind === 'fault' ? after.verb : after.kind,
   };
 }

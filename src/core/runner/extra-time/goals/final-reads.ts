@@ -12,7 +12,7 @@ import { type Goal, type Wait, waitFor } from '../goal.ts';
 
 export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
 /** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */
-const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
+export const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
 
 export const finalReadsComplete: Goal = {
   property: nothingLost.name,
