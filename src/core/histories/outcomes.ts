@@ -33,6 +33,8 @@ const INTERRUPTED =
 
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
 const UNDONE = /rolled.?back/i;
+/** A timeout in such an error may be the server's own, after which it undoes the operation. */
+const OF_SERVER = /\block|transaction|invalid/i;
 /** Errors that say that the request had no effect. */
 const REFUSAL = /refused|rejected|denied|conflict/i;
 
@@ -78,7 +80,8 @@ function isFalse(status: Json | undefined): boolean {
 /** Whether an error means that the client stopped waiting, or lost its connection. */
 function isInterruption(error: Json | undefined): boolean {
   const text = JSON.stringify(error) ?? '';
-  return (TIMEOUT.test(text) || INTERRUPTED.test(text)) && !UNDONE.test(text);
+  const isClientTimeout = TIMEOUT.test(text) && !OF_SERVER.test(text);
+  return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);
 }
 
 /** Whether the outcome is false, and the error does not say whether the operation took effect. */

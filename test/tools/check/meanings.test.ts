@@ -18,6 +18,7 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,conflict', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,lock wait timeout; transaction rolled back', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,connect ECONNREFUSED 10.0.0.1:2379', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,canceling statement due to lock timeout', 'pass', 'inconclusive'],
     ['ok,error', 'true,', 'false,ConnectionLoss', 'pass', 'inconclusive'],
     ['ok,error', 'true,', 'false,502 Bad Gateway', 'pass', 'inconclusive'],
     ['outcome,error', 'ok,', 'fail,502 Bad Gateway', 'pass', 'fail'],
