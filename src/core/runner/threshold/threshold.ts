@@ -26,7 +26,7 @@ export type Threshold = {
     readonly isCensored?: boolean | undefined;
     /** The least that a censored figure can be, if that is known. */
     readonly lowerLimit?: number | undefined;
-    /** Why the value is inconclusive, in one sentence. */
+    /** Why the value is inconclusive, or fails only in a rerun, in one sentence. */
     readonly reason?: string | undefined;
   }[];
 };

@@ -15,6 +15,7 @@ import { inOrder, type Tried } from './search.ts';
 import { CUT_SHORT, type Threshold, UNTESTED } from './threshold.ts';
 
 const FAILING_SEEDS = 'failing seeds';
+const SENTENCE_END = /\.(?:\s|$)|\n/;
 
 /** What the sweep of one value has shown. */
 export interface Trial extends Tried {
@@ -58,7 +59,7 @@ export function trialOf(find: Find, value: number, result: ScenarioResult): Tria
     verdict,
     passes: verdict === 'pass',
     cause: causeOf(result),
-    reason: whyInconclusive(result),
+    reason: whyInconclusive(result) ?? failureOfRerun(result),
     figures,
   };
 }
@@ -69,9 +70,15 @@ function whyInconclusive({ verdict, expectations, diagnostics }: ScenarioResult)
   const unmet = expectations.find((each) => each.verdict === verdict);
   const diagnostic = diagnostics.find(({ severity }) => severity === verdict);
   const reason = unmet === undefined ? diagnostic?.message : `${displayLabel(unmet.name)}: ${unmet.detail}`;
-  const sentence = reason?.split(/\.(?:\s|$)|\n/)[0];
+  const sentence = reason?.split(SENTENCE_END)[0];
   const needed = unmet?.interval?.seedsNeeded ?? null;
   return needed === null ? sentence : `${sentence}; about ${seedCount(needed)} would decide`;
+}
+
+/** The figures of the sweep itself do not show such a failure. */
+function failureOfRerun({ expectations, diagnostics }: ScenarioResult): string | undefined {
+  if (expectations.some(({ verdict }) => verdict === 'fail')) return undefined;
+  return diagnostics.find(({ kind }) => kind === 'violated-when-shifted')?.message.split(SENTENCE_END)[0];
 }
 
 /** Whether the settle phase can end the fault whose timing is searched, so that a pass says nothing about the value. */

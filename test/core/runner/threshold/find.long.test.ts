@@ -46,6 +46,20 @@ it.each([
   expect(largestMs).toBeLessThanOrEqual(shiftMs);
 });
 
+it('gives the rerun as the reason of a value whose own figure meets the bound', async () => {
+  const { threshold } = await found({
+    protocol: 'raft',
+    network: { latency: '5ms' },
+    clients: { count: 1, rate: '10/s' },
+    faults: [{ at: '2s', crash: 'leader', for: '4s' }],
+    run: { for: '6s', seeds: '1..2' },
+    expect: { metrics: { 'failover-time': { atMost: '1500ms' } } },
+    find: { largest: 'network.latency', in: '5..400ms' },
+  });
+  const neighbour = threshold.tried.find(({ value }) => value === threshold.lastFailing);
+  expect(neighbour).toMatchObject({ verdict: 'fail', reason: expect.stringContaining('if the faults start') });
+});
+
 describe('find agrees with a formula', () => {
   it.each([
     ['a heartbeat is never late if the shift is the longest delay', 137, {}],
