@@ -71,7 +71,7 @@ it('shrinks a forbidden mark, and does not call it gone if a longer timeout hide
   expect(existsSync(join(corpus, 'watch-never-silence.original'))).toBe(true);
 
   writeWatcher(directory, 2000);
-  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults last 4 times as long/);
+  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults or their delays last 4 times as long/);
   writeWatcher(directory, 600_000);
   expect((await rerun(corpus)).log).toContain('GONE');
 });
@@ -87,7 +87,7 @@ it('does not call a failure gone if a longer timeout outlasts the delay that exp
   };
   await hunt(write(500), { seeds: 4, bail: true, corpus, pool });
   write(2000);
-  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults last \d+ times as long/);
+  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults or their delays last \d+ times as long/);
   write(600_000);
   expect((await rerun(corpus)).log).toContain('GONE');
 });

@@ -184,7 +184,7 @@ class RegressionCheck implements Rerun {
         if (result === undefined || this.plan.stop.reason !== null) return { doubt: 'longer faults were not tried' };
         const run = firstFailure(result);
         if (run === undefined) continue;
-        const doubt = `${name} fails if its faults last ${factor} times as long`;
+        const doubt = `${name} fails if its faults or their delays last ${factor} times as long`;
         other ??= { doubt };
         const again = violationsOf(run, longer.scenario).find((each) => !each.expected && mayRepeat(each, saved));
         if (again === undefined) continue;
