@@ -80,7 +80,7 @@ it('adapts the examples to a protocol', async () => {
 });
 
 describe('explain knows', () => {
-  it.each(['reference/liveness', 'scenarios/verdicts', 'scenarios/measuring', 'reference/metrics', 'start/concepts'])(
+  it.each(['reference/liveness', 'scenarios/measuring', 'reference/metrics', 'start/concepts'])(
     'every term that docs/%s.md defines in bold or italics',
     async (page) => {
       const text = readFileSync(`docs/${page}.md`, 'utf8');

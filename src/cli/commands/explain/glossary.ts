@@ -27,6 +27,8 @@ export const glossary: Readonly<Record<string, string>> = {
   sample: 'One value of a metric. A run can give several, such as one for each fault.',
   'censored sample':
     'A sample whose run ended before the measured event, or whose recovery the end of a fault cut short. Reports show the observed part as a lower limit.',
+  'unobserved time':
+    'Time in which no request shows whether the service works. A bound that depends on such time is inconclusive.',
   percentile: 'The value that a given fraction of the samples does not exceed: half for `p50`, and 99 % for `p99`.',
   bound: 'A limit on a metric, set with `atMost` or `atLeast` under `expect.metrics`.',
   answer: 'A response in which an operation succeeds, or the data model refuses it, as with an overdraft.',
