@@ -97,6 +97,13 @@ export function addSecrets(secrets: readonly Secret[]): void {
   cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
 }
 
+/** A process otherwise masks the secrets of every scenario that it has ever loaded. */
+export function forgetSecrets(): void {
+  for (const known of [formsByValue, keysByValue, addresses, publicNames, publicTexts]) known.clear();
+  cache.matcher = null;
+  cache.hasOwnWords = false;
+}
+
 /** The credentials within the variable `NAME` are the secrets `NAME:password` and `NAME:part`. */
 function addressesAmong(secrets: readonly Secret[]): readonly string[] {
   const parts = secrets.filter(({ name }) => name.includes(':')).sort((a, b) => b.value.length - a.value.length);
