@@ -57,6 +57,8 @@ describe('a secret', () => {
     ...['API_URL=https://api.example.com:8443/v2/orders', 'DB=postgres://10.0.0.1/shop?sslmode=disable'],
     ...['DATA=/var/lib/k8s/orders', 'KEY_FILE=./certs/server.pem', 'TOKEN_URL=https://login/oauth', 'AUTHOR=somebody'],
     ...['BUCKET=shop-daily-invoices', 'ZONE=us-gov-west-1', 'HOST=shop-daily-invoice-store.example.com'],
+    ...['QUEUE=orders-dead-letter-queue', 'PGHOST=db.example.com', 'POSTGRES_DB=shop_test2', 'ISOLATION=SERIALIZABLE'],
+    ...['SORT_KEY=created_at', 'ADDRESSES=alpha.local,beta.local', 'UPSTREAM=http://orders-api:8080', 'OUT=../my-logs'],
     ...['BROKERS=kafka1:9092,kafka2:9092', 'MAX_TOKENS=100', 'TOKEN_TTL=86400000', 'REQUIRE_PASSWORD=false'],
     ...[
       'COOKIE_DOMAIN=example.com',
@@ -84,6 +86,14 @@ describe('a secret', () => {
     ...['TOKEN_URL=https://login/4eC39HqLyjWDarjt', 'DB=postgres://app:pw@db/shop'],
     ...['DB_PW=tulipwood', 'DBPASS=larch', 'OTP_CODE=906142', 'DOOR_PASSCODE=771204', 'CARD_CVV=739'],
     ...['JWT_SIGNING=correct-horse-battery-staple', 'MASTER=Orange_Tiger_River_Lamp7'],
+    ...['JWT_SIGNING=panda-melon', 'MASTER=panda.melon.rocket', 'ADMIN=PandaMelonRocket', 'ROOT=panda/melon/rocket'],
+    ...[
+      'ADMIN=Summer2024',
+      'LOGIN=swordfish42',
+      'LOGIN=operator:12345',
+      'SEAL=PANDA_MELON',
+      'SEAL=pandamelonrocketship',
+    ],
     ...['RABBITMQ_ERLANG_COOKIE=snowdrop', 'ADMIN=Xk9#mQ2', 'STRIPE_SK=butterscotch'],
   ])('is the value of %s', (line) => {
     expect(isMasked(line)).toBe(true);

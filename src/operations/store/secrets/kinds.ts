@@ -22,6 +22,16 @@ const NO_CREDENTIAL = new RegExp(
     String.raw`\bkeyspace$`,
   ].join('|'),
 );
+/** The end of a name that says what its value is, such as `S3_BUCKET` or `PGHOST`. */
+const SETTING = new RegExp(
+  `(${[
+    'host|name|database',
+    String.raw`\b(server|broker|peer|node|member|domain|origin|addr|address(es)?)`,
+    String.raw`\b(url|uri|endpoint|path|file|dir|directory|prefix)`,
+    String.raw`\b(bucket|queue|topic|table|db|schema|namespace|cluster|service|image|region|zone)`,
+    String.raw`\b(env|environment|mode|level|type|role|format|policy|strategy)`,
+  ].join('|')})s?$`,
+);
 /** A variable such as `REQUIRE_PASSWORD=false` is a switch. */
 const SWITCH = /^(true|false|yes|no|on|off|0|1|)$/i;
 /** A number, or a list of numbers such as ports or IP addresses. */
@@ -34,8 +44,8 @@ const PORT = /:\d{1,5}(?=$|[/,?])/g;
 /** A word, a version, a small number, or an abbreviation such as `k8s`. */
 const WORD = /^(([A-Z]?[a-z]{1,15}){1,3}\d{0,4}|[a-z]\d\d?[a-z]|\d{0,5})$/;
 const CONSTANT = /^[A-Z]{1,15}(_[A-Z]{1,15})*$/;
-/** Four words or more, without the dots or slashes of a host or a path. */
-const PASSPHRASE = /^[a-z\d]+([-_][a-z]+\d*){3,}$/i;
+const ONE_WORD = /^([A-Z]?[a-z]{1,15}|[A-Z]{1,15})$/;
+const PATH = /^(~|\.{0,2})\//;
 /** Random letters have such a run, or such a change of case, and words hardly ever do. */
 const UNPRONOUNCEABLE = /[^aeiouy\W\d_]{6}|[A-Z][a-z]?[A-Z]/;
 /** A licence key has many groups with digits, whereas a host or a path has few. */
@@ -67,12 +77,17 @@ export function canBeSecret(secret: Secret): boolean {
   return isSensitiveName(name) || name.includes(':') || !isPlain(secret);
 }
 
-/** Whether a value is only words, as a name, a host, a path or a URL without credentials is. */
+/** A passphrase looks like the name of a bucket or a host, so only the variable's name can tell them apart. */
 function isPlain(variable: Secret): boolean {
-  const { value } = variable;
-  if (withParts(variable).length > 1) return false;
+  const { name, value } = variable;
+  const saysWhatItIs = [SETTING, NO_CREDENTIAL].some((ending) => ending.test(wordsOf(name)));
+  const isEvident = [ONE_WORD, PATH, SCHEME].some((form) => form.test(value));
+  return (saysWhatItIs || isEvident) && withParts(variable).length === 1 && isOnlyWords(value);
+}
+
+/** Whether a value is only words, as a name, a host, a path or a URL without credentials is. */
+function isOnlyWords(value: string): boolean {
   if (CONSTANT.test(value)) return !UNPRONOUNCEABLE.test(value.toLowerCase());
-  if (PASSPHRASE.test(value)) return false;
   const [place = '', query = ''] = value
     .replace(SCHEME, '')
     .replace(PORT, '')
