@@ -34,12 +34,14 @@ export interface InternalFault {
 interface View {
   base: readonly number[] | null;
   own: number[];
-  /** The values that the first read saw, excluding the transaction's own writes, and the index of that read. */
-  found: readonly number[];
-  read: number;
+  /** The reads that saw new contents, each with the values that the transaction had not written by then. */
+  readonly sightings: { readonly read: number; readonly found: readonly number[] }[];
 }
 
-/** Returns a transaction's first internal inconsistency, if any. `first` is the index of its first step. */
+/**
+ * Returns a transaction's most severe internal inconsistency, if any. `first` is the index of its first step. The weak
+ * levels allow a repeated read to differ, so the check continues after such a read.
+ */
 export function internalFaultOf(
   steps: readonly KnownStep[],
   first: number,
@@ -47,23 +49,25 @@ export function internalFaultOf(
 ): InternalFault | null {
   if (steps.length < 2) return null;
   const views = new Map<number, View>();
+  let firstDiffering: InternalFault | null = null;
   for (let index = 0; index < steps.length; index++) {
     const { key, isRead, content } = steps[index]!;
-    const view = views.getOrInsertComputed(key, () => ({ base: null, own: [], found: [], read: 0 }));
+    const view = views.getOrInsertComputed(key, () => ({ base: null, own: [], sightings: [] }));
     if (content === null) continue;
     if (!isRead) {
-      if (view.found.includes(content[0]!))
-        return { read: view.read, kind: 'future', expected: content, isWhole: false };
+      const early = view.sightings.find(({ found }) => found.includes(content[0]!));
+      if (early !== undefined) return { read: early.read, kind: 'future', expected: content, isWhole: false };
       write(view, content[0]!, model);
       continue;
     }
-    if (!agrees(view, content)) return faultOf(view, content, first + index);
-    if (view.base !== null) continue;
+    const fault = agrees(view, content) ? null : faultOf(view, content, first + index);
+    if (fault?.kind === 'own') return fault;
+    firstDiffering ??= fault;
+    if (fault === null && view.base !== null) continue;
     view.base = content.slice(0, content.length - view.own.length);
-    view.found = view.base;
-    view.read = first + index;
+    view.sightings.push({ read: first + index, found: view.base });
   }
-  return null;
+  return firstDiffering;
 }
 
 function write(view: View, code: number, model: TransactionModel): void {

@@ -20,3 +20,15 @@ it.each([
   for (const [index, event] of history.entries()) log.append(event, index + 1);
   expect(checkTransactions(log).strongest).toBe(strongest);
 });
+
+it.each([
+  ['rw-register', 'w x 1', 'r x null, r x 1, w y 2, r y null', 'r x null, r x 1, w y 2, r y 2'],
+  ['rw-register', 'w x 1', 'r x null, r x 1, r y 2, w y 2', 'r x null, r x 1, r y null, w y 2'],
+  ['rw-register', 'w x 1', 'r x null, r x 2, w x 2', 'r x null, r x 1, w x 2'],
+  ['rw-register', 'w x 1', 'r x 2, r x 1, w x 2', 'r x null, r x 1, r x null, w x 2'],
+  ['list-append', 'append x 1', 'r x [], r x [1], append x 2, r x [1]', 'r x [], r x [1], append x 2, r x [1;2]'],
+  ['list-append', 'append x 1', 'r x [], r x [1;2], append x 2', 'r x [], append x 2, r x [1;2], append x 3'],
+] as const)('%s: a repeated read that differs hides no other anomaly: %s, %s', (model, other, faulty, correct) => {
+  expect(judge(overlapping(faulty, other), model).strongest).toBe(null);
+  expect(judge(overlapping(correct, other), model).strongest).toBe('read-committed');
+});
