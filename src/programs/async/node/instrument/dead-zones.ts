@@ -6,6 +6,10 @@ import { type Layout, statementsOf } from './layout.ts';
 
 const LEXICAL_DECLARATION = /^(export\s+)?(default\s+)?(abstract\s+)?(const(?!\s+enum\b)|let|class)\b/;
 const LEXICAL_KEYWORD = /\b(const|let)[ \t]*$/;
+/** A comma that continues a declaration, unless it follows the bare names of a new one, as in `var a, b,`. */
+const NEXT_DECLARATOR = /(?<!\bvar\s[\w$\s,]*),\s*$/;
+/** Only this many characters before a node matter. A minified file is one long line. */
+const CONTEXT_LENGTH = 1_000;
 
 export class DeadZones {
   readonly edits: Edit[] = [];
@@ -48,7 +52,7 @@ export class DeadZones {
         continue;
       }
       const { before } = this.sourceAround(assignment.left);
-      isLexical = LEXICAL_KEYWORD.test(before) || (isLexical && /,\s*$/.test(before));
+      isLexical = LEXICAL_KEYWORD.test(before) || (isLexical && NEXT_DECLARATOR.test(before));
       for (const name of isLexical ? namesIn(assignment.left) : []) {
         const flag = flagOf(name);
         this.guarded.add(name);
@@ -62,7 +66,8 @@ export class DeadZones {
     const { path = '', line = 0, column = 0 } = this.layout.originOf(node) ?? {};
     const lines = this.lines.get(path) ?? [];
     const own = lines[line] ?? '';
-    return { before: `${lines[line - 1] ?? ''}\n${own.slice(0, column)}`, after: own.slice(column) };
+    const parts = [lines[line - 1] ?? '', own.slice(0, column)];
+    return { before: parts.map((part) => part.slice(-CONTEXT_LENGTH)).join('\n'), after: own.slice(column) };
   }
 }
 

@@ -11,6 +11,7 @@ import { startsAsEsModule } from '../skipped-main.ts';
 import { declaresStrictMode } from './sloppy-mode.ts';
 
 const VITEST = `${VIRTUAL}:vitest`;
+const SOURCE_MAP_COMMENT = /[#@] sourceMappingURL=/;
 
 /** Modules are identified by the bundler's paths. */
 export interface Modules {
@@ -21,7 +22,7 @@ export interface Modules {
   readonly sloppy: ReadonlySet<string>;
   /** The TypeScript files that have an `export`, and that tsc or tsx would compile to CommonJS. */
   readonly needModuleObject: ReadonlySet<string>;
-  /** The text of each local module in which a read of a variable before its declaration must throw. */
+  /** The text of each module in which a read of a variable before its declaration must throw. */
   readonly withDeadZones: ReadonlyMap<string, string>;
 }
 
@@ -35,7 +36,8 @@ interface Linked {
   readonly mapped: ReadonlyMap<string, string>;
 }
 
-export function modulesOf({ metafile, entry, internal, directory, mapped }: Linked): Modules {
+export function modulesOf(linked: Linked): Modules {
+  const { metafile, entry, internal, directory, mapped } = linked;
   const { inputs } = metafile;
   const fileOf = (path: string) => resolve(directory, path);
   const root = projectRoot(directory);
@@ -53,13 +55,29 @@ export function modulesOf({ metafile, entry, internal, directory, mapped }: Link
   // Vitest runs the body of a `describe` after the rest of its file, whereas a node runs it at once.
   const isVitestFile = (path: string) => inputs[path]!.imports.some((each) => each.path === VITEST);
   const strict = localEsModules.filter((path) => !cyclic.has(fileOf(path)) && !isVitestFile(path));
+  // Vitest may load a package itself, as it does a local file.
+  const packaged = VITEST in inputs ? [] : installedInCycles(own, linked);
   return {
     entry,
     filenames: new Map(own.map((path) => [path, pathInProject(fileOf(path), root)])),
     sloppy: new Set(own.filter(isSloppy)),
     needModuleObject: new Set(commonJs.filter((path) => path !== entry || !startsAsEsModule(read(path)))),
-    withDeadZones: new Map(strict.map((path) => [path, mapped.get(fileOf(path))!])),
+    withDeadZones: new Map([...strict, ...packaged].map((path) => [path, mapped.get(fileOf(path))!])),
   };
+}
+
+/**
+ * Returns the installed ES modules whose order of evaluation depends on what the program imports first. The bundle of a
+ * file with its own source map does not refer to that file's text, so its declarations cannot be found.
+ */
+function installedInCycles(paths: readonly string[], { metafile, directory, mapped }: Linked): readonly string[] {
+  const fileOf = (path: string) => resolve(directory, path);
+  const files = paths
+    .filter((path) => metafile.inputs[path]!.format === 'esm' && !isTypeScript(path))
+    .map(fileOf)
+    .filter((file) => isInstalled(file) && mapped.has(file) && !SOURCE_MAP_COMMENT.test(mapped.get(file)!));
+  const cyclic = filesInCycles(new Set(files), metafile, directory);
+  return paths.filter((path) => cyclic.has(fileOf(path)));
 }
 
 /** Vitest accepts `import` in a CommonJS project. The imports whose names start with `<` are the bundler's own. */
