@@ -191,7 +191,7 @@ export interface Drill {
   readonly name: string;
   /** What fails, such as `leader` or `region us`. It is null without a fault, and for a rollout, which is planned. */
   readonly point: string | null;
-  /** A wait of this length has lasted until the target was back. It is null in the healthy variant. */
+  /** The least length of a wait for the target's return. It is null in the healthy variant. */
   readonly longWaitUs: Microseconds | null;
   /** The kinds that `all` has left out, because the protocol does not tolerate them. */
   readonly omitted: readonly string[];

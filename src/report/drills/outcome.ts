@@ -70,7 +70,7 @@ function effectOf(result: ScenarioResult, metric: string, waits: number): Outcom
  */
 function waitsOf(result: ScenarioResult, metric: string): number {
   const hasOutages = result.scenario.drill!.point !== null && result.metrics[TOTAL_OUTAGE_PER_FAULT]?.count;
-  return longSamplesOf(result, hasOutages ? TOTAL_OUTAGE_PER_FAULT : metric);
+  return unfinishedOf(result, hasOutages ? TOTAL_OUTAGE_PER_FAULT : metric);
 }
 
 /** Whether some client waited for the fault to end, or many more transactions aborted than without it. */
@@ -78,7 +78,7 @@ function isPartial(result: ScenarioResult): boolean {
   const [during, without] = ['during-fault', 'without-faults'].map(
     (part) => result.metrics[`${ABORTS}.${part}`]?.mean ?? 0,
   );
-  return longSamplesOf(result, CLIENT_OUTAGE) > 0 || during! - without! > MORE_ABORTS;
+  return unfinishedOf(result, CLIENT_OUTAGE) > 0 || during! - without! > MORE_ABORTS;
 }
 
 /** The metric that ranks drills and their seeds. Without clients, the service is to have a leader, or to detect. */
@@ -87,12 +87,9 @@ export function metricOfHarm({ scenario: { protocol, clients } }: ScenarioResult
   return clients.count === 0 && protocol.leaderRole !== null ? LEADERLESS_TIME : RECOVERY_TIME;
 }
 
-/** Counts the samples that fill most of the fault, or that are unfinished. */
-function longSamplesOf({ evidence, scenario }: ScenarioResult, metric: string): number {
-  const leastUs = scenario.drill!.longWaitUs ?? Number.POSITIVE_INFINITY;
-  const samples = evidence.samples.of(metric);
-  const { values, counts } = samples.counted();
-  return samples.count - values.reduce((sum, value, index) => sum + (value < leastUs ? counts[index]! : 0), 0);
+/** Counts the samples that are only lower limits, because they lasted until the end of the fault or of the run. */
+function unfinishedOf({ metrics }: ScenarioResult, metric: string): number {
+  return metrics[metric]?.censored ?? 0;
 }
 
 function whyItWaited({ evidence, seeds }: ScenarioResult, waits: number): string | null {

@@ -23,7 +23,7 @@ export function figuresOf({ scenario, episodes, observers: { measurement } }: Ob
   const requests = requestCountsOf(run, ({ id, isRandom }) => (isRandom ? 'random' : describeFault(entries.get(id)!)));
   const leaders = leadersIn(scenario, run.timeline.terms);
   return {
-    metrics: withDrillWaits(metrics, scenario),
+    metrics: withDrillWaits(metrics, scenario, run),
     ...(omitted.length > 0 && { omitted: Object.fromEntries(omitted) }),
     ...(caveats.length > 0 && { caveats }),
     ...(requests.length > 0 && { requests }),
