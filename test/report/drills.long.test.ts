@@ -7,7 +7,11 @@ import { directoryWith, splitbrain } from '../cli/binary.ts';
 const SMALL = 'clients: { count: 2, rate: 5/s }\nrun: { seeds: 2 }';
 
 function drilled(text: string, ...flags: string[]) {
-  const directory = directoryWith({ 'a.yaml': `scenario: a\n${text}\n` });
+  return drilledWith({}, text, ...flags);
+}
+
+function drilledWith(files: Readonly<Record<string, string>>, text: string, ...flags: string[]) {
+  const directory = directoryWith({ ...files, 'a.yaml': `scenario: a\n${text}\n` });
   const answer = splitbrain(['run', 'a.yaml', '--reporter', 'default', '--reporter', 'markdown=a.md', ...flags], {
     directory,
   });
@@ -102,7 +106,68 @@ describe('the single points of failure', () => {
 
   it('are found without clients, from the time without a leader', () => {
     const text = 'protocol: raft\nnodes: 3\nregions: { us: [n1, n2], eu: [n3] }\nclients: 0\nrun: { seeds: 2 }';
-    expect(drilled(`${text}\ndrills: region`).stdout).toContain('Single points of failure: region us.');
+    const bound = 'expect: { metrics: { leaderless-time: { atMost: 12s } } }';
+    const { code, stdout } = drilled(`${text}\ndrills: region\n${bound}`);
+    expect([code, stdout]).toEqual([3, expect.stringContaining('Single points of failure: region us.')]);
+  });
+});
+
+/** Drills a protocol file that replaces some fields of Raft's definition. */
+function drilledRaftWith(fields: string, text: string, ...flags: string[]) {
+  const source = `import { defineProtocol, protocols } from 'splitbrain';
+    const raft = protocols.find(({ name }) => name === 'raft');
+    export default defineProtocol({ ...raft, name: 'own', bugs: [], ${fields} });`;
+  return drilledWith({ 'own.mjs': source }, `protocol: ./own.mjs\nnodes: 3\n${SMALL}\n${text}`, ...flags);
+}
+
+describe('a long wait after a failover, which the protocol does not declare', () => {
+  /** Every leader but the first serves only while the condition on its `seconds` in office holds. */
+  const serving = (condition: string) => {
+    const node = `class extends raft.node {
+      becomes(role, details) {
+        super.becomes(role, details);
+        this.electedUs = role === 'leader' && this.now() > 3e6 ? this.now() : null;
+      }
+      onRequest(client, request) {
+        const seconds = (this.now() - this.electedUs) / 1e6;
+        if (!this.electedUs || ${condition}) super.onRequest(client, request);
+      }
+    }`;
+    return drilledRaftWith(`node: ${node}`, 'drills: crash\nexpect: { metrics: { recovery-time: { atMost: 12s } } }');
+  };
+
+  it.each([8, 9])('is a recovery if it ends after %d s, while the old leader is still down', (seconds) => {
+    const { code, stdout, outcomes } = serving(`seconds > ${seconds}`);
+    expect(outcomes['crash-leader']).toBe('recovered by itself');
+    expect([code, stdout]).toEqual([0, expect.stringContaining('found no single point of failure')]);
+  });
+
+  it('is no recovery if the service answers briefly, and has stopped again when the old leader returns', () => {
+    const { code, stdout } = serving('(seconds > 8.3 && seconds < 8.9) || seconds > 10');
+    expect([code, stdout]).toEqual([3, expect.stringContaining('Single points of failure: leader.')]);
+  });
+});
+
+describe.each(['', 'expect: { always: [restarts] }'])('a property that concerns only crashes, with %j', (listed) => {
+  const checking = (body: string, drills: string, ...flags: string[]) => {
+    const create = `({ violate }) => ({ onRestart(node) { ${body} } })`;
+    const property = `{ name: 'restarts', about: 'Checks restarts.', source: 'this test', create: ${create} }`;
+    return drilledRaftWith(`properties: [...raft.properties, ${property}]`, `drills: ${drills}\n${listed}`, ...flags);
+  };
+
+  it('applies to the drills that exercise it', () => {
+    expect(checking('', '[crash, pause]').code).toBe(0);
+    expect(checking("violate([node], 'broken');", '[crash, pause]').code).toBe(1);
+  });
+
+  it('is inconclusive if no drill exercises it', () => {
+    const { code, stdout } = checking('', 'pause');
+    expect([code, stdout]).toEqual([3, expect.stringContaining('restarts had nothing to check in any drill')]);
+  });
+
+  it('is listed as not checked in the report of another drill', () => {
+    const { stdout } = checking('', '[crash, pause]', '--variant', 'pause-leader');
+    expect(stdout).toContain('restarts, because this drill does not exercise it');
   });
 });
 

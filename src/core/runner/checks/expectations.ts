@@ -15,7 +15,7 @@ import { type Fact, IN_REASON, textOf, unmetVerdict } from '../facts/facts.ts';
 import { isPart } from '../facts/scope.ts';
 import { pluginOf } from '../plugin.ts';
 import type { Counts } from '../run-result.ts';
-import { deadlineName, inapplicableIn } from '../sweep/drill-checks.ts';
+import { deadlineName, idlePropertiesIn, inapplicableIn } from '../sweep/drill-checks.ts';
 import type { ExaminedTotals } from '../sweep/examined-totals.ts';
 import { howToDecide, intervalOf, possibleValues, tooFewSeeds } from '../sweep/uncertainty.ts';
 import { seedCount } from '../sweep/wording.ts';
@@ -141,6 +141,7 @@ function checkAlways(
     return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, ...firstOf(broken) };
   }
   if (evidence.undecided.has(name)) return undecidedIn(evidence, name);
+  if (idlePropertiesIn(scenario, evidence).includes(name)) return LEFT_TO_OTHER_DRILLS;
   const why = evidence.examined.whyIdle(name);
   if (why !== null) return nothingToCheck(why, position, insteadOfAll(scenario, evidence.examined));
   if (evidence.examined.lacks(name))

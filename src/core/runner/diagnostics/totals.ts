@@ -4,6 +4,7 @@ import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
 import { total } from '../checks/examined.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
 import { isPart } from '../facts/scope.ts';
+import { idlePropertiesIn } from '../sweep/drill-checks.ts';
 import type { Totals } from './rule.ts';
 
 type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds'>;
@@ -38,10 +39,11 @@ function isOnlyWaived({ name, examined }: ExpectationResult, { scenario, evidenc
   return evidence.seedFacts.has({ kind: 'may-stop', property: name }) && total(examined) === 0;
 }
 
-function idleDefaultsOf({ expectations, evidence }: GivenTotals): Totals['idleDefaults'] {
+function idleDefaultsOf({ scenario, expectations, evidence }: GivenTotals): Totals['idleDefaults'] {
+  const leftToOtherDrills = idlePropertiesIn(scenario, evidence);
   return expectations
     .filter(({ verdict, line }) => verdict === 'not-judged' && line === null)
     .filter(({ name }) => !evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name }))
-    .filter(({ name }) => !evidence.findings.known.has(name))
+    .filter(({ name }) => !evidence.findings.known.has(name) && !leftToOtherDrills.includes(name))
     .map(({ name, detail }) => [name, detail]);
 }

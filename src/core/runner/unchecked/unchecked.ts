@@ -8,6 +8,7 @@ import type { UncheckedProperty } from '../../verdicts/unchecked.ts';
 import { isWrittenByUser } from '../checks/check-traits.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
 import type { ScenarioResult } from '../scenario-result.ts';
+import { idlePropertiesIn } from '../sweep/drill-checks.ts';
 import { whichSeeds } from '../sweep/wording.ts';
 import { type Why, whyOmitted, withoutLoad } from './reasons.ts';
 
@@ -18,6 +19,7 @@ const FINDINGS = ['undeclared-stop', 'silent-sdk'] as const;
 /** These causes concern the system under test, so they also help to understand a failed seed. */
 const OF_SYSTEM: readonly UncheckedProperty['cause'][] = ['options', 'lost-role'];
 const NOTHING_TO_EXAMINE = 'the runs had nothing to examine';
+const LEFT_TO_OTHER_DRILLS = 'this drill does not exercise it';
 
 /** Returns the checks that the scenario has or would usually have, and that got no verdict. */
 export function uncheckedOf(totals: Totals): readonly UncheckedProperty[] {
@@ -134,6 +136,7 @@ function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly 
 }
 
 function whyIdle({ name, detail, line }: ExpectationResult, { scenario, evidence }: Totals): Why {
+  if (idlePropertiesIn(scenario, evidence).includes(name)) return { cause: 'idle', reason: LEFT_TO_OTHER_DRILLS };
   const idle = { cause: 'idle', reason: detail } as const;
   const notes = evidence.seedFacts.where(({ kind }) => kind === 'may-stop' || kind === 'not-covered');
   const hasWarning = line === null && isWrittenByUser(name, scenario);
