@@ -1,7 +1,7 @@
 // Lets a checkout notice that its build is older than its sources. The list of sources is not published, so an
 // installed package is never checked.
 const { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
-const { dirname, join } = require('node:path');
+const { dirname, join, sep } = require('node:path');
 
 const LIST = '.builds/sources.json';
 
@@ -20,7 +20,10 @@ function digestOf(file) {
  * @param {readonly string[]} paths the sources, relative to `root`
  */
 function readSources(root, paths) {
-  const sources = paths.map((path) => [path, statSync(join(root, path)).mtimeMs, digestOf(join(root, path))]);
+  // A checkout that was built on Windows may also be run from Linux, for example in WSL.
+  const sources = paths
+    .map((path) => path.replaceAll(sep, '/'))
+    .map((path) => [path, statSync(join(root, path)).mtimeMs, digestOf(join(root, path))]);
   return () => {
     const list = join(root, LIST);
     const unfinished = `${list}.${process.pid}`;
