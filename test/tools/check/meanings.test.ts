@@ -33,6 +33,10 @@ describe('the outcome of a write', () => {
     ['status,reason', 'ok,', 'fail,conflict', 'pass', 'fail'],
     ['succeeded', 'true', 'false', 'pass', 'fail'],
     ['accepted', 'true', 'false', 'pass', 'fail'],
+    ['acked', 'true', 'false', 'pass', 'inconclusive'],
+    ['ack', 'true', 'false', 'pass', 'inconclusive'],
+    ['is_acknowledged', 'true', 'false', 'pass', 'inconclusive'],
+    ['acked,error', 'true,', 'false,timeout', 'pass', 'pass'],
     ['is_committed,error', 'true,', 'false,timeout', 'pass', 'pass'],
     ['level', 'info', 'error', 'fail', 'pass'],
     ['cached', 'true', 'false', 'fail', 'pass'],
@@ -53,6 +57,7 @@ describe('outcomes with two readings', () => {
   it.each([
     ['cache_refresh', 'ok', 'failed'],
     ['ok,error', 'true,', 'false,fetch failed'],
+    ['acked', 'true', 'false'],
   ])('under %s, leave a verdict that both readings share', async (names, usual, ofWrite) => {
     const reading = (value: number) =>
       verdictOf(
@@ -68,6 +73,7 @@ describe('outcomes with two readings', () => {
   it.each([
     ['ok,error', 'true,', 'false,ConnectionLoss', 'inconclusive'],
     ['ok,error', 'true,', 'false,rolled back', 'fail'],
+    ['acked', 'true', 'false', 'inconclusive'],
     ['previous', 'committed', 'aborted', 'inconclusive'],
   ])('under %s, with %j and %j, make a transaction that was read %s', async (names, usual, ofWrite, verdict) => {
     const rows = [`a,txn,"[[""append"",1,7]]",1,2,${ofWrite}`, `b,txn,"[[""r"",1,[7]]]",3,4,${usual}`];

@@ -36,6 +36,7 @@ export class CallOrder {
   private readonly hasOutcome = new Column(Uint8Array);
   private readonly mayBeUnknown = new Column(Uint8Array);
   private addedOutcomes: readonly (Outcome | undefined)[] = [];
+  private mayAddedFailureBeUnknown = false;
   /** The names of the operations for which some record states a success. */
   private readonly statedSuccesses = new Set<string>();
   private readonly lastStarts = new Map<number, Instant>();
@@ -78,9 +79,13 @@ export class CallOrder {
     this.lastInstants.set(process, end);
   }
 
-  /** Supplies the outcomes of the operations that have none, in the order in which the operations were added. */
-  addOutcomes(outcomes: readonly (Outcome | undefined)[]): void {
+  /**
+   * Supplies the outcomes of the operations that have none, in the order in which the operations were added.
+   * @param mayFailureBeUnknown whether the second reading takes their failures as unknown, instead of ignoring them all
+   */
+  addOutcomes(outcomes: readonly (Outcome | undefined)[], mayFailureBeUnknown: boolean): void {
     this.addedOutcomes = outcomes;
+    this.mayAddedFailureBeUnknown = mayFailureBeUnknown;
     for (const [call, outcome] of outcomes.entries())
       if (outcome === 'ok') this.statedSuccesses.add(this.events.at(2 * call)!.f);
   }
@@ -148,9 +153,10 @@ export class CallOrder {
     if ((index & 1) === 0) return 'invoke';
     const { type, f } = this.events.at(index)!;
     if (reading === 'second' && this.mayBeUnknown.at(index >> 1) === 1) return 'info';
-    if (reading === 'second' && this.addedOutcomes.length > 0) return type;
+    if (reading === 'second' && this.addedOutcomes.length > 0 && !this.mayAddedFailureBeUnknown) return type;
     if (this.hasOutcome.at(index >> 1) === 1) return type;
     const added = this.addedOutcomes[index >> 1];
+    if (reading === 'second' && added === 'fail') return 'info';
     if (added !== undefined || this.statedSuccesses.size === 0) return added ?? type;
     const isUnknown = this.statedSuccesses.has(f);
     this.warnings.addDoubt(

@@ -35,6 +35,8 @@ export class FileFields {
   inferredOutcome: string | null = null;
   /** Whether only the values of that field suggest outcomes, so that it may describe something else. */
   mayOutcomeBeUnrelated = false;
+  /** Whether that field says only if a response arrived, so that an operation without one may have taken effect. */
+  mayFailureBeUnknown = false;
   private readonly fields = new Map<string, Field>();
   /** The field that last supplied each meaning. */
   private readonly sources: { [meaning in FieldName]?: Field } = {};
@@ -100,6 +102,7 @@ export class FileFields {
     const { name, evidence } = candidates[0]!;
     this.inferredOutcome = name;
     this.mayOutcomeBeUnrelated = !evidence.namesSuccess;
+    this.mayFailureBeUnknown = evidence.namesResponse;
     return evidence.outcomes;
   }
 

@@ -68,6 +68,13 @@ export class Normaliser implements RecordTaker {
         advice: "Rename it to 'outcome', or remove it.",
         isSecondWeaker: false,
       };
+    if (fields.mayFailureBeUnknown)
+      return {
+        first: `an operation had no effect when '${fields.inferredOutcome}' is false`,
+        second: 'its outcome is unknown',
+        advice: "Add a field 'outcome' with ok, fail for no effect, or info for an unknown outcome.",
+        isSecondWeaker: true,
+      };
     if (unexplainedError === null) return null;
     const { error, line } = unexplainedError;
     return {
@@ -115,7 +122,8 @@ export class Normaliser implements RecordTaker {
       const doubt = "No operation has a field 'end', so every outcome is unknown. Add the time of each response.";
       warnings.addDoubt('no-end', null, doubt);
     }
-    calls.addOutcomes(this.fields.inferOutcomes() ?? []);
+    const outcomes = this.fields.inferOutcomes() ?? [];
+    calls.addOutcomes(outcomes, this.fields.mayFailureBeUnknown);
     calls.replay('concurrent', 'first', (event, line) => this.pass(event, { line, text: () => '' }));
   }
 

@@ -4,6 +4,7 @@ import type { Json } from '../../../../core/models/model.ts';
 
 const NAME_OF_OUTCOME =
   /(^|[^a-z])(is|was|has)?(rc|code|status|result|ok|succe(ss(ful)?|eded)|committed|applied|ack(ed|nowledged)?|failed|aborted|rolled.?back|timed.?out)$/i;
+const NAME_OF_RESPONSE = /^(is|was|has)?[-_ ]?(ack(ed|nowledged)?|done)$/i;
 const FLAG = /^(true|false|y|yes|n|no)$/i;
 const LOG_LEVEL = /^(trace|debug|info|notice|warn(ing)?|error|fatal|critical)$/i;
 /** Other fields use these words too often for them to identify a field of outcomes. */
@@ -16,6 +17,8 @@ export class OutcomeEvidence {
   private readonly countsFlags: boolean;
   /** Whether the name says that true is a success, as `committed` does. */
   readonly namesSuccess: boolean;
+  /** Whether the name says only that a response arrived, as `acked` does. */
+  readonly namesResponse: boolean;
   private values = 0;
   private successes = 0;
   private others = 0;
@@ -30,7 +33,8 @@ export class OutcomeEvidence {
   constructor(name: string, hasMeaning: boolean) {
     this.hasOutcomeName = NAME_OF_OUTCOME.test(name);
     this.countsFlags = hasMeaning || this.hasOutcomeName;
-    this.namesSuccess = outcomeNamed(name.replace(/^(is|was|has)/i, '')) === 'ok';
+    this.namesResponse = NAME_OF_RESPONSE.test(name);
+    this.namesSuccess = this.namesResponse || outcomeNamed(name.replace(/^(is|was|has)/i, '')) === 'ok';
   }
 
   see(value: Json, record: number): void {
