@@ -35,6 +35,12 @@ it.each<[kind: CaveatKind, constant: string, below: string, above: string]>([
     `${writes('...FFFFFFF')}, ${OFTEN_FAILING}`,
   ],
   ['rare-requests', 'NOTABLE_GAP', '995-1300, 1500-1510', '995-1300, 1600-1610'],
+  [
+    'rare-requests',
+    'MOSTLY_UNOBSERVED',
+    `1010-1020, ${writes('.'.repeat(7), 2100)}`,
+    `1010-1020, ${writes('.'.repeat(6), 2100)}`,
+  ],
 ])('a run has the caveat %s only from %s', (kind, _constant, below, above) => {
   const hasCaveat = (operations: string) => {
     const run = runOfHistory({ operations, faults: [{ degrades: true }] });
@@ -68,7 +74,7 @@ it.each<[kind: CaveatKind, constant: string, recoveryMs: number, below: Caveats,
       lengthUs: lengthMs * 1000,
       partUs: 0,
       count: 2,
-      isEvident: false,
+      isEvident: kind === 'rare-requests',
     };
     const metrics = { 'recovery-time': [{ value: recoveryMs * 1000, fault: 0 }] };
     const sweep = new Sweep(scenario, { seedsArePartial: false });

@@ -4,14 +4,14 @@ import { runSeed } from '../../../src/core/runner/run.ts';
 import { Sweep } from '../../../src/core/runner/sweep/sweep.ts';
 import { scenariosOf } from '../runner/scenario-of.ts';
 
-/** Runs one seed, and returns a function that judges it by a bound. */
-function judgeOf(text: string) {
+/** Runs some seeds, and returns a function that judges them by a bound. */
+function judgeOf(text: string, seeds: readonly number[] = [1]) {
   const scenarioWith = (bound: string) =>
     scenariosOf(`scenario: a\n${text}\nexpect: { eventually: [], metrics: { ${bound} } }`)[0]!;
-  const { result } = runSeed(scenarioWith(''), 1);
+  const results = seeds.map((seed) => runSeed(scenarioWith(''), seed).result);
   return (bound: string) => {
     const sweep = new Sweep(scenarioWith(bound), { seedsArePartial: false });
-    sweep.add(result);
+    for (const result of results) sweep.add(result);
     return sweep.finish();
   };
 }
@@ -37,6 +37,52 @@ faults: [{ at: 5s, crash: backup, for: 5s }]`);
   it.each(SINGLE_TIMES)('passes a bound on %s that covers the unobserved time', (name) => {
     expect(rare(`${name}: { atMost: 4s }`).verdict).toBe('pass');
   });
+});
+
+describe.each([
+  {
+    wait: '600 ms, in a gap below the outage threshold',
+    protocol: '{ use: primary-backup, deadAfter: 600ms, pingInterval: 50ms }',
+    fault: 'at: 4750ms, crash: backup, for: 3s',
+    think: '900ms',
+    missed: '300ms',
+    met: '1s',
+  },
+  {
+    wait: '2 s, after a write has succeeded',
+    protocol: 'quorum-replication\nnodes: 3',
+    fault: 'at: 3950ms, deploy: [n2, n3], every: 1s, down: 3s',
+    think: '4s',
+    missed: '1500ms',
+    met: '5s',
+  },
+])('a service that is down for $wait', ({ protocol, fault, think, missed, met }) => {
+  const judgeWith = (pause: string) =>
+    judgeOf(
+      `protocol: ${protocol}\nclients: { count: 1, think: ${pause}, mix: { write: 1 } }
+run: { for: 10s }\nfaults: [{ ${fault} }]`,
+      [1, 2],
+    );
+  const rare = judgeWith(think);
+  const frequent = judgeWith('50ms');
+
+  it.each(SINGLE_TIMES)('passes a bound on %s only if it covers the unobserved time', (name) => {
+    const verdicts = (bound: string) => [rare, frequent].map((judge) => judge(`${name}: { atMost: ${bound} }`).verdict);
+    expect(verdicts(missed)).toEqual(['inconclusive', 'fail']);
+    expect(verdicts(met)).toEqual(['pass', 'pass']);
+  });
+});
+
+it('the short gaps of some seeds leave a bound passing that another seed has tested', () => {
+  const verdictOf = (seeds: readonly number[]) =>
+    judgeOf(
+      `protocol: raft\nnodes: 3\nclients: { count: 1, think: 10..900ms, mix: { write: 1 } }
+run: { for: 4s }\nfaults: [{ at: 2s, crash: follower, for: 1s }]`,
+      seeds,
+    )('recovery-time: { atMost: 100ms }').verdict;
+  const seeds = [1, 2, 3, 4, 5, 6];
+  expect(seeds.map((seed) => verdictOf([seed]))).toContain('inconclusive');
+  expect(verdictOf(seeds)).toBe('pass');
 });
 
 it('the usual pauses of clients leave a bound of zero on a harmless fault passing', () => {

@@ -22,7 +22,7 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
  * |`several-outages`|The sum of an incident's outages||The outages|
  * |`background`|A stall that began while no fault was active|||
- * |`rare-requests`|The time after a fault until the service was seen to work|The unobserved part of that time||
+ * |`rare-requests`|The time after a fault until the service was seen to work, or a later gap between writes|The unobserved part of that time||
  */
 export interface Caveat {
   readonly kind: CaveatKind;

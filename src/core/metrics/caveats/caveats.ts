@@ -9,6 +9,7 @@ import type { MeasuredRun } from '../metric.ts';
 import { firstAnswerAmong } from '../timeline/first-answer.ts';
 import type { Incident } from '../timeline/incidents.ts';
 import {
+  clipped,
   coverageOf,
   firstStartingFrom,
   lengthOf,
@@ -29,6 +30,9 @@ import { stillFailing } from './still-failing.ts';
  * Clients at 5 requests a second often leave 200 ms, which must not put every failover in doubt.
  */
 const NOTABLE_GAP = 0.25;
+
+/** Random arrivals leave some long gap in any long run. Gaps after the first write matter if they fill this fraction of the time. */
+const MOSTLY_UNOBSERVED = 1 / 2;
 
 /** @param boundsUs the scenario's upper bounds on `recovery-time` */
 export function caveatsOf(run: MeasuredRun, boundsUs: readonly Microseconds[]): readonly Caveat[] {
@@ -169,24 +173,51 @@ function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
   return [...caveats.filter(({ isEvident }) => isEvident), ...others.slice(0, 1)];
 }
 
-/** A fault may have stopped the service until the first write after it, or the first read if no write follows. */
 function rareRequests(run: MeasuredRun): readonly Caveat[] {
   const { incidents, service } = run;
   if (incidents.length === 0) return [];
-  const { outageThresholdUs } = service.rule;
-  const unobservedUs = coverageOf(unobservedPeriodsOf(run));
-  return incidents.flatMap((incident): Caveat[] => {
-    const { faults, mainFault, recovery } = incident;
-    const lastFaultUs = faults.at(-1)!.fromUs;
-    const untilUs = firstAnswerAmong(service.usefulWrites, lastFaultUs)?.endedUs ?? service.firstAnswerTo(lastFaultUs);
-    if (untilUs === null) return [];
-    const fromUs = startOf(incident);
-    const lengthUs = untilUs - fromUs;
-    // A longer interruption decides the recovery time in any case.
-    if (lengthUs < lengthOf(recovery)) return [];
-    const partUs = unobservedUs(fromUs, untilUs);
-    const leastUs = lengthOf(recovery) === 0 ? outageThresholdUs : NOTABLE_GAP * Math.max(lengthUs, outageThresholdUs);
-    if (partUs <= leastUs) return [];
-    return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs, isEvident: true }];
+  const unobserved = unobservedPeriodsOf(run);
+  const unobservedUs = coverageOf(unobserved);
+  const longGaps = unobserved.filter((gap) => lengthOf(gap) > service.rule.outageThresholdUs);
+  // The clients may stop long before the run ends.
+  const lastWriteUs = service.usefulWrites.at(-1)?.endedUs ?? 0;
+  return incidents.flatMap((incident, index) => {
+    const lastFaultUs = incident.faults.at(-1)!.fromUs;
+    const seenUs = firstAnswerAmong(service.usefulWrites, lastFaultUs)?.endedUs ?? service.firstAnswerTo(lastFaultUs);
+    if (seenUs === null) return [];
+    const next = incidents[index + 1];
+    const rest = { fromUs: seenUs, untilUs: Math.min(next === undefined ? NEVER : startOf(next), lastWriteUs) };
+    const first = { lengthUs: seenUs - startOf(incident), partUs: unobservedUs(startOf(incident), seenUs) };
+    return [...firstGap(incident, first, service.rule.outageThresholdUs), ...laterGap(incident, rest, longGaps)];
   });
+}
+
+/**
+ * A fault may have stopped the service until the first write after it, or the first read if no write follows. If no client
+ * has noticed the fault, a gap below the outage threshold is not evident, because random arrivals often leave one.
+ */
+function firstGap(
+  incident: Incident,
+  { lengthUs, partUs }: { readonly lengthUs: Microseconds; readonly partUs: Microseconds },
+  outageThresholdUs: Microseconds,
+): readonly Caveat[] {
+  const recoveryUs = lengthOf(incident.recovery);
+  // A longer interruption decides the recovery time in any case.
+  if (lengthUs < recoveryUs) return [];
+  const measuredUs = recoveryUs > 0 ? lengthUs : 0;
+  if (partUs <= NOTABLE_GAP * Math.max(measuredUs, outageThresholdUs)) return [];
+  const isEvident = recoveryUs > 0 || partUs > outageThresholdUs;
+  const fromUs = startOf(incident);
+  return [{ kind: 'rare-requests', fault: incident.mainFault.id, fromUs, lengthUs, partUs, isEvident }];
+}
+
+/** A fault can also stop the service after a write has succeeded, as when a replica returns. */
+function laterGap({ mainFault }: Incident, rest: Period, longGaps: readonly Period[]): readonly Caveat[] {
+  if (lengthOf(rest) <= 0) return [];
+  const gaps = clipped(longGaps, rest.fromUs, rest.untilUs);
+  if (totalOf(gaps) <= MOSTLY_UNOBSERVED * lengthOf(rest)) return [];
+  const longest = longestOf(gaps, rest.fromUs);
+  const lengthUs = lengthOf(longest);
+  const { fromUs } = longest;
+  return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs: lengthUs, isEvident: false }];
 }

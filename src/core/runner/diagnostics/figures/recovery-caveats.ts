@@ -61,6 +61,8 @@ interface Case {
   /** A scenario that lists one of these metrics measures the case on purpose, and gets no warning. */
   readonly coveredBy?: readonly string[];
   readonly remedy?: string;
+  /** True if caveats that are not evident count as well, provided that every fault of the sweep has one. */
+  readonly countsIfUniversal?: true;
   /** True if the figures are right, and the counts of requests and the chart already show the case. */
   readonly isDetail?: true;
 }
@@ -147,9 +149,13 @@ const CASES: readonly Case[] = [
   {
     kind: 'rare-requests',
     qualifies: [...RECOVERY_TIMES, UNAVAILABILITY, LONGEST_OUTAGE, CLIENT_OUTAGE],
-    sentence: ({ lengthUs, partUs }) =>
-      `The clients asked too rarely to measure downtime closely: for ${span(partUs!)} of the first ${span(lengthUs)} after the fault, nothing showed whether the service worked`,
-    isNotable: ({ lengths }, { evidence }) => lengths.count >= FREQUENT * evidence.samples.of(RECOVERY_TIME).count,
+    sentence: ({ lengthUs, partUs }) => {
+      const whole = partUs === lengthUs ? '' : ` of the first ${span(lengthUs)}`;
+      return `The clients asked too rarely to measure downtime closely: for ${span(partUs!)}${whole} after the fault, nothing showed whether the service worked`;
+    },
+    isNotable: ({ evident }, { evidence }) =>
+      evident > 0 && evident >= FREQUENT * evidence.samples.of(RECOVERY_TIME).count,
+    countsIfUniversal: true,
     remedy: "Raise 'clients.rate'",
   },
 ];
@@ -157,6 +163,10 @@ const CASES: readonly Case[] = [
 /** The caveats of one kind in a sweep. */
 class CaveatTally {
   readonly lengths = new SampleCounts();
+  /** For each fault that has a caveat, the length of its longest one. */
+  readonly lengthsOfFaults = new SampleCounts();
+  /** The number of evident caveats. */
+  evident = 0;
   longest: CaveatExample | null = null;
   longestEvident: CaveatExample | null = null;
   /** By metric, its samples if each were as long as its evident caveats. */
@@ -164,7 +174,10 @@ class CaveatTally {
 
   add({ seed, faults, metrics, caveats = [] }: RunResult, { kind, qualifies }: Case): void {
     const evidentUs = new Map<number | null, number>();
-    for (const caveat of caveats.filter((each) => each.kind === kind)) {
+    const own = caveats.filter((each) => each.kind === kind);
+    for (const ofFault of Map.groupBy(own, ({ fault }) => fault).values())
+      this.lengthsOfFaults.add(ofFault.reduce((most, { lengthUs }) => Math.max(most, lengthUs), 0));
+    for (const caveat of own) {
       const { fault, lengthUs, isEvident } = caveat;
       const exceeds = (other: CaveatExample | null) => other === null || lengthUs > other.caveat.lengthUs;
       const example = () => ({ caveat, seed, entry: soleEntryOf(caveat, faults) });
@@ -172,6 +185,7 @@ class CaveatTally {
       if (exceeds(this.longest)) this.longest = example();
       if (isEvident && exceeds(this.longestEvident)) this.longestEvident = example();
       if (!isEvident) continue;
+      this.evident += 1;
       // A sample of the whole run has no fault, and the caveats of every fault qualify it.
       for (const owner of [fault, null]) evidentUs.set(owner, Math.max(lengthUs, evidentUs.get(owner) ?? 0));
     }
@@ -194,9 +208,10 @@ function finish(tallies: readonly (readonly [Case, CaveatTally])[], totals: Tota
   const { evidence } = totals;
   const notable = tallies.flatMap(([each, tally]) => {
     if (tally.longest === null) return [];
-    const bound = boundInDoubt(each, tally, totals);
+    const evidentDoubt = boundInDoubt(each, tally, totals);
+    const bound = evidentDoubt ?? boundUntested(each, tally, totals);
     if (bound === undefined && !each.isNotable(tally, totals)) return [];
-    const example = bound === undefined ? tally.longest : tally.longestEvident!;
+    const example = evidentDoubt === undefined ? tally.longest : tally.longestEvident!;
     return [{ example, bound, isDetail: each.isDetail === true || isCovered(each, totals) }];
   });
   if (notable.length === 0) return [];
@@ -220,6 +235,15 @@ function isCovered({ coveredBy = [] }: Case, { scenario }: Totals): boolean {
 function boundInDoubt(each: Case, { reread }: CaveatTally, totals: Totals): MetricExpectation | undefined {
   if (isCovered(each, totals)) return undefined;
   return [...reread].flatMap(([metric, samples]) => boundsBrokenBy(samples, metric, totals))[0];
+}
+
+/** A bound that no fault has tested, because each has a longer caveat. One seed says nothing about the others. */
+function boundUntested(each: Case, { lengthsOfFaults }: CaveatTally, totals: Totals): MetricExpectation | undefined {
+  if (!each.countsIfUniversal || totals.scope === 'selected-seed') return undefined;
+  if (lengthsOfFaults.count < totals.evidence.samples.of(RECOVERY_TIME).count) return undefined;
+  const shortest = new SampleCounts();
+  shortest.add(lengthsOfFaults.counted().values[0]!);
+  return each.qualifies.flatMap((metric) => boundsBrokenBy(shortest, metric, totals))[0];
 }
 
 function exceedsRecoveries({ longest }: CaveatTally, { evidence }: Totals): boolean {
