@@ -1,5 +1,7 @@
 import { duration } from '../../base/text/quantities.ts';
+import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.ts';
 import { findLiveness } from '../../checkers/liveness/registry.ts';
+import { losesAtRandom } from '../../scenario/loses-messages.ts';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.ts';
 import { hasDeadline } from '../../scenario/sections/eventually.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
@@ -22,11 +24,14 @@ export function checkedEntriesOf(scenario: Scenario, results: readonly Expectati
   });
 }
 
-function titleOf(entry: EventuallyExpectation, { protocol }: Scenario): string {
+function titleOf(entry: EventuallyExpectation, scenario: Scenario): string {
   const { property, after, withinUs } = entry;
+  // Any detector errs while messages are lost, so the check requires less than the property's name says.
+  if (property === eventualStrongAccuracy.name && !entry.hasWrittenLimit && losesAtRandom(scenario))
+    return `${property} (under random loss, only retraction)`;
   if (!hasDeadline(entry)) return property;
   if (after.kind === 'anytime') {
-    const when = findLiveness(property, protocol)?.isState ? 'at the end of' : 'in';
+    const when = findLiveness(property, scenario.protocol)?.isState ? 'at the end of' : 'in';
     return `${property} ${when} each window of ${duration(withinUs)}`;
   }
   const since = after.kind !== 'fault' ? after.kind : `${after.edge === 'end' ? 'the end of ' : ''}${after.verb}`;
