@@ -43,7 +43,7 @@ function* baselineChunks(
 
 function definitionOf(result: ScenarioResult): object {
   const { name, file, variant, protocol, bug, overrides, flags, verdict, seeds, ...rest } = scenarioDocument(result);
-  const { mainFunctions = {}, moreIsBetter, metricRevisions } = rest;
+  const { mainFunctions = {}, moreIsBetter, metricRevisions, toleratedOutageMs } = rest;
   const expectations = result.expectations.map(({ kind, name, verdict, examined }) => {
     // The counts change with every run, and a comparison only asks whether they were recorded.
     return { kind, name, verdict, ...(examined && { examined: {} }) };
@@ -68,6 +68,7 @@ function definitionOf(result: ScenarioResult): object {
     metrics,
     moreIsBetter,
     metricRevisions,
+    ...(toleratedOutageMs !== undefined && { toleratedOutageMs }),
   };
 }
 

@@ -23,6 +23,8 @@ export interface ReportedScenario extends ReplayTarget {
   /** For each metric, whether higher values are better. A metric is omitted if the better direction is unknown. */
   readonly moreIsBetter: Readonly<Record<string, boolean>>;
   readonly metricRevisions: MetricRevisions;
+  /** The bound that `fault-tolerance` was measured against. Earlier releases did not record it. */
+  readonly toleratedOutageMs?: number | undefined;
   /** In a baseline file, which has no lengths of faults, the `dictatedFraction` of each metric that has one. */
   readonly dictated?: Readonly<Record<string, number>> | undefined;
   readonly runs: readonly ReportedRun[];

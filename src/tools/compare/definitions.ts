@@ -1,7 +1,9 @@
 // Decides whether two releases measured a metric in the same way.
 
 import { faultNamed } from '../../core/faults/traits.ts';
+import { FAULT_TOLERANCE } from '../../core/metrics/availability/outage-metrics.ts';
 import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../core/metrics/revisions.ts';
+import { mean } from '../../core/metrics/statistics/difference.ts';
 import { summaryIn } from '../../report/baseline/reported-run.ts';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.ts';
 
@@ -20,6 +22,14 @@ export function agreementOn(metric: string, before: ReportedScenario, after: Rep
   if (identical.length === Math.min(before.runs.length, after.runs.length)) return agreeOnRuns ? 'same' : 'different';
   const areClean = [...before.runs, ...after.runs].every((run) => isClean(run, metric));
   return areClean && agreeOnCleanFault(metric, earlier, later) ? 'close' : 'different';
+}
+
+/** Whether `fault-tolerance` has moved in the same direction as its bound, which alone could have caused that. */
+export function followsItsBound(metric: string, before: ReportedScenario, after: ReportedScenario): boolean {
+  if (metric !== FAULT_TOLERANCE || before.toleratedOutageMs === undefined || after.toleratedOutageMs === undefined)
+    return false;
+  const meanIn = ({ runs }: ReportedScenario) => mean(runs.flatMap((run) => summaryIn(run, metric).mean ?? []));
+  return (after.toleratedOutageMs - before.toleratedOutageMs) * (meanIn(after) - meanIn(before)) > 0;
 }
 
 /** Whether the scenario and the user's code are unchanged, so that only the release of splitbrain differs. */

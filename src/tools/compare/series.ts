@@ -8,7 +8,7 @@ import { abortReasons } from '../../protocols/commit/shared/abort-reasons.ts';
 import { dictatedFraction } from '../../report/baseline/dictated-time.ts';
 import { summaryIn } from '../../report/baseline/reported-run.ts';
 import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.ts';
-import { agreementOn, isUpgrade } from './definitions.ts';
+import { agreementOn, followsItsBound, isUpgrade } from './definitions.ts';
 
 /** Two sets of independent values, each keyed by seed. */
 export interface Series {
@@ -89,6 +89,8 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario, isSt
       skip(name, `the baseline is from splitbrain ${before.version}, which did not report them`, null);
     else if (agreement === 'different')
       skip(name, 'the definitions differ', isUpgrade(before, after) ? null : NEW_BASELINE);
+    // The downtime itself is still compared, as `unavailability`.
+    else if (followsItsBound(name, before, after)) skip(name, 'the limit of progress has changed', null);
     else if (hasVanished(sampled, after) && !isSteady(name)) unmeasured.push(name);
     else if (moreIsBetter === undefined)
       skip(name, 'neither report says whether higher or lower values are better', NEW_BASELINE);

@@ -8,6 +8,7 @@ import { endedFaults } from './catch-up.ts';
 import type { Outage } from './outages.ts';
 import { observedPartsOf, withBestCase } from './unobserved.ts';
 
+export const FAULT_TOLERANCE = 'fault-tolerance';
 export const RECOVERY_TIME = 'recovery-time';
 /** The recovery time and its two parts. */
 export const RECOVERY_TIMES: readonly string[] = [RECOVERY_TIME, 'recovery-time.leader', 'recovery-time.other'];
@@ -56,7 +57,7 @@ export const recovery = defineMetrics(
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { about: () => 'fault and catch-up' },
     },
-    'fault-tolerance': {
+    [FAULT_TOLERANCE]: {
       unit: 'share',
       about:
         'Per fault: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
@@ -77,7 +78,7 @@ export const recovery = defineMetrics(
           'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
           [UNAVAILABILITY]: incidents.map((incident) => ofIncident(incident, run, unavailabilityOf(incident, run))),
           [REDUNDANCY_TIME]: redundancyTimesOf(run),
-          'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
+          [FAULT_TOLERANCE]: incidents.map((incident) => toleranceOf(incident, run)),
         };
       },
     };

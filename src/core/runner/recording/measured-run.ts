@@ -57,14 +57,14 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
       attemptUs,
     ),
     outages: new Outages({ service, disturbances, vacancies }),
-    boundUs: boundOf(scenario),
+    boundUs: recoveryBoundOf(scenario),
     attemptUs,
     unsafe: checker.standing.some(({ kind }) => kind !== 'liveness'),
   };
 }
 
 /** The time in which the servers should recover. The figures cover only the run, so a default ends with it. */
-function boundOf(scenario: Scenario): Microseconds {
+export function recoveryBoundOf(scenario: Scenario): Microseconds {
   const entry = scenario.expect.eventually.find((each) => each.property === progress.name && hasDeadline(each));
   if (entry?.hasWrittenLimit) return entry.withinUs;
   const usualUs = Math.max(usualWithinUs(progress), deadlineAllowanceUs(scenario));

@@ -302,6 +302,7 @@ const summary = {
   metrics: v.record(text, v.object({ unit: v.picklist(['ms', 'share', 'count', '1/s']) })),
   moreIsBetter: v.optional(texts, []),
   metricRevisions: v.optional(counts, {}),
+  toleratedOutageMs: v.optional(finite),
 };
 
 const threshold = v.object({
