@@ -79,6 +79,8 @@ interface ShrinkRunOptions extends Pick<ShrinkOptions, 'maxRuns' | 'timeBudget' 
   readonly drawnBy?: string;
   /** Limits the simulated work, and ends the search when it no longer gains. */
   readonly isBudgeted?: boolean;
+  /** Removes only the other checks and seeds. */
+  readonly keepsScenario?: boolean;
   /** The stop to keep, instead of a violation. */
   readonly stop?: StopName | undefined;
   /** The safety properties of other failures, which the result also checks if it violates them. */
@@ -112,8 +114,9 @@ export async function shrinkRun(
 async function search(
   { subject, seed, strict }: Omit<OneRun, 'artifact'>,
   pool: WorkerPool,
-  { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, stop: wanted, otherProperties }: ShrinkRunOptions,
+  options: ShrinkRunOptions,
 ): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
+  const { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, keepsScenario, otherProperties } = options;
   const usual = capabilitiesOf(subject.scenario.protocol).runsExecutables
     ? DEFAULT_RUNS.programs
     : DEFAULT_RUNS.inProcess;
@@ -127,7 +130,7 @@ async function search(
     best = shrunk;
     onProgress?.(shrunk);
   };
-  const input = { seed, strict, maxRuns, isBudgeted, stop: wanted, otherProperties };
+  const input = { seed, strict, maxRuns, isBudgeted, keepsScenario, stop: options.stop, otherProperties };
   const end = await pool.run(basicJobs.shrink, subject, input, { signal: stop.signal, onUpdate });
   if (end.kind === 'done') {
     const { found, unshrinkable } = end.result;

@@ -15,6 +15,7 @@ export interface ShrinkInput {
   readonly strict: boolean;
   readonly maxRuns: number;
   readonly isBudgeted?: boolean | undefined;
+  readonly keepsScenario?: boolean | undefined;
   readonly stop?: StopName | undefined;
   readonly otherProperties?: readonly string[] | undefined;
 }

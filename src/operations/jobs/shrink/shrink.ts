@@ -48,6 +48,8 @@ export interface ShrinkPlan extends Omit<TrialPlan, 'wanted' | 'budget' | 'isMea
   readonly seed: number;
   /** Limits the search to a `WorkBudget`. Only the scenario is then needed, so the result has no metrics. */
   readonly isBudgeted?: boolean | undefined;
+  /** Removes only the other checks and seeds. The result forbids a mark only in its own scenario. */
+  readonly keepsScenario?: boolean | undefined;
   /** With a budget, the result also checks those of these safety properties that it violates after its own. */
   readonly otherProperties?: readonly string[] | undefined;
 }
@@ -126,7 +128,7 @@ export class ShrinkSearch {
   /** Performs the same search as `run`, but yields control after each slice of work. */
   *steps(): Interruptible<void> {
     yield* this.search();
-    if (this.budget === null) return;
+    if (this.budget === null || this.plan.keepsScenario) return;
     // The last gain may have used up the budget.
     this.budget.release();
     yield* this.repeat(knownReductions, 0);
@@ -171,10 +173,14 @@ export class ShrinkSearch {
     // This scenario is the result if nothing smaller is found in time, so it must specify its seed.
     this.before = { document: withSeed(document, seed), seed, result: original.result, violation };
     this.after = this.before;
-    const explicit = withExplicitFields(this.before, scenario);
+    const explicit = withExplicitFields(this.before, this.plan);
     // The severity of a stop depends on all that the scenario declares.
     const narrowed = stop === undefined ? explicit : { ...explicit, expect: document.expect };
     this.narrowed = (yield* this.attempt(narrowed, 0))?.document;
+    if (this.plan.keepsScenario) {
+      this.end = 'minimal';
+      return;
+    }
     const trace = original.record?.trace ?? [];
     if (isCostly(original.result)) return yield* this.shrinkCostly(original.result, trace);
     const scripted = yield* this.attempt(pinned(this.after.document, original.result, trace, scenario), 0);
@@ -379,7 +385,7 @@ function withSeed(document: Document, seed: number): Document {
  * Removes all properties except the violated one. Also writes out default values, because only explicit fields can be
  * shrunk.
  */
-function withExplicitFields({ document, violation, result }: Failing, scenario: Scenario): Document {
+function withExplicitFields({ document, violation, result }: Failing, { scenario, keepsScenario }: ShrinkPlan): Document {
   const { property, kind, atUs } = violation;
   const { expect, run, nodes, clients } = scenario;
   // A violation after the end of the run needs the liveness property for which the run was continued.
@@ -412,7 +418,7 @@ function withExplicitFields({ document, violation, result }: Failing, scenario: 
     },
     expect: {
       always: kind === 'safety' && mark === null ? [property] : [],
-      ...(mark !== null && { never: [mark] }),
+      ...(mark !== null && { never: [keepsScenario ? { mark, in: 'this-scenario' } : mark] }),
       eventually,
       ...(isInExtraTime && implied?.length && { implied }),
       ...(expect.calmLatency && isInExtraTime && { calmLatency: (document.expect as Document).calmLatency }),

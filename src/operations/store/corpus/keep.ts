@@ -24,9 +24,11 @@ export async function keepFailures(
 ): Promise<void> {
   const { subjects, strict, pool, stop, onWarning } = plan;
   const names = artifactNames(subjects.map(({ scenario }) => scenario));
-  for (const { scenario, evidence } of results) {
-    if (evidence.firstFailure === null || stop.reason !== null) continue;
-    const { seed, violation } = evidence.firstFailure;
+  for (const result of results) {
+    const first = failureToKeep(result);
+    if (first === null || stop.reason !== null) continue;
+    const { scenario } = result;
+    const { seed, keepsScenario } = first;
     const subject = subjects.find((each) => each.scenario === scenario)!;
     const name = names.get(scenario)!;
     const failure = `seed ${seed} of ${labelOf(scenario)}`;
@@ -41,13 +43,14 @@ export async function keepFailures(
         output: corpus.pathOf(`${name}.yaml`),
         signal: stop.signal,
         isBudgeted: true,
+        keepsScenario,
       };
       const { shrunk, lost } = await shrinkRun({ subject, seed, strict, artifact: null }, pool, options);
       if (shrunk === null) {
         notKept(lost ?? 'shrinking was stopped');
         continue;
       }
-      const { property, cause } = violation;
+      const { property, cause } = shrunk.before.violation;
       const { file, isKnown } = await corpus.add(
         { name, document: subject.document, property, cause, text: shrunk.text },
         plan,
@@ -63,6 +66,17 @@ export async function keepFailures(
       notKept(error.text);
     }
   }
+}
+
+/**
+ * Returns the first seed that violates a property, or else the first that reaches a forbidden mark. A correct system
+ * may reach that mark with fewer nodes or other options, unless the user has forbidden it in every scenario.
+ */
+function failureToKeep({ scenario, evidence }: ScenarioResult): { seed: number; keepsScenario: boolean } | null {
+  if (evidence.firstFailure !== null) return { seed: evidence.firstFailure.seed, keepsScenario: false };
+  const forbidden = scenario.expect.never.find(({ mark }) => evidence.marks.has(mark));
+  if (forbidden === undefined) return null;
+  return { seed: evidence.marks.get(forbidden.mark)!.lowest!, keepsScenario: forbidden.scope !== 'every-scenario' };
 }
 
 /** Formats one log line for each result, such as `✖ FAILS  regressions/lock-one-holder.yaml`. */

@@ -30,11 +30,13 @@ export function stretched(subject: Subject, factor: number): Subject | null {
 /**
  * Whether a violation under longer faults may be the saved failure. A shrunk scenario keeps only the checks that its
  * failure needs. A deadline that runs during the faults is no evidence, because a correct system can miss it too.
+ * Neither is a mark that is forbidden only under the saved faults.
  */
 export function mayRepeat({ kind, property }: Pick<RunViolation, 'kind' | 'property'>, { expect }: Scenario): boolean {
   const deadlines = expect.eventually.filter((entry) => entry.property === property);
   if (kind === 'liveness') return deadlines.length > 0 && deadlines.every(({ after }) => after.kind === 'settle');
-  const checked = [...expect.always.map((each) => each.property), ...expect.never.map(({ mark }) => `never ${mark}`)];
+  const marks = expect.never.filter(({ scope }) => scope !== 'this-scenario');
+  const checked = [...expect.always.map((each) => each.property), ...marks.map(({ mark }) => `never ${mark}`)];
   return kind === 'error' || checked.includes(property);
 }
 
