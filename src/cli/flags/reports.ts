@@ -19,7 +19,7 @@ export function addMerge(program: Command, answer: Answer): void {
     .option(...options.outputDir)
     .option(
       '--keep <directory>',
-      'run the regression scenarios in this directory, and save a shrunk scenario there for each new failure, except those of --hunt',
+      'run the regression scenarios in this directory, and save a shrunk scenario there for each new failure',
     )
     .option(
       '--trend <metric>',

@@ -33,7 +33,7 @@ export function addRun(program: Command, answer: Answer): void {
     .option('--check-determinism', 'run each seed twice and compare every event')
     .option(
       '--keep <directory>',
-      'first run the regression scenarios in this directory, and save a shrunk scenario there for each new failure, except those of --hunt',
+      'first run the regression scenarios in this directory, and save a shrunk scenario there for each new failure',
     )
     .option('--deny-warnings', 'fail a scenario that has warnings')
     .option('--quiet', 'print only verdicts, warnings and failures')

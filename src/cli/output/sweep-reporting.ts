@@ -105,12 +105,6 @@ export async function keepNew(
   await keepFailures(corpus, results, { ...selection, strict, pool, stop: new Stop(signal), onWarning: warn });
 }
 
-/** A hunt has its own corpus, so `--keep` would otherwise seem to have lost a failure. */
-export function noteUnkeptFindings(corpus: Corpus | null, { hunt }: Reporting): void {
-  if (corpus !== null && hunt?.verdict === 'fail')
-    warn('note: --keep does not save the findings of --hunt. The report of the hunt names their files.');
-}
-
 /** Returns the outcome of a sweep and of its comparison with a baseline. */
 export function sweepOutcome(
   results: readonly ScenarioResult[],

@@ -1,4 +1,5 @@
 import { forSweep, selectScenarios } from '../../../operations/load/select.ts';
+import type { Corpus } from '../../../operations/store/corpus/corpus.ts';
 import type { CommandReport } from '../../../report/reporters/command-report.ts';
 import { plural, withCommas } from '../../../report/terminal/text.ts';
 import { afterRegressions, huntSelection } from '../../../tools/hunt/node/hunt-selection.ts';
@@ -13,9 +14,12 @@ import { huntReportWithPage } from './report.ts';
 /**
  * Prepares the hunt of `run --hunt` or `merge --hunt`. It always runs the same seeds, and one failure settles the
  * verdict of a configuration.
+ *
+ * @param keep the directory of `--keep`
  */
 export async function prepareHunt(
   { selection, changes, strict, pool }: SweepContext,
+  keep: Corpus | null,
   flags: ProjectFlags &
     Pick<HuntOptions, 'outputDir' | 'onWarning' | 'painter' | 'denyWarnings'> & {
       readonly huntSeeds?: string | undefined;
@@ -34,7 +38,7 @@ export async function prepareHunt(
   return async (signal) => {
     const { result } = await withHuntProgress((onProgress) => {
       const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, isSignalTimed, onProgress, isGate: true };
-      return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
+      return afterRegressions([], options, (plan) => huntSelection(hunted, { ...plan, keep }, options));
     });
     return huntReportWithPage(result, { strict, signal });
   };

@@ -3,7 +3,7 @@ import { nothingIn } from '../../../io/files.ts';
 import { type PreparedSweep, withSweep } from '../../../operations/sweep.ts';
 import { discardingStore, RunSpool } from '../../../operations/sweeps/run-spool.ts';
 import { type CommandOutcome, type ExitCode, exitCodeOf } from '../../exit-code.ts';
-import { keepNew, noteUnkeptFindings, sweepOutcome } from '../../output/sweep-reporting.ts';
+import { keepNew, sweepOutcome } from '../../output/sweep-reporting.ts';
 import { warn } from '../../output/terminal.ts';
 import type { RunFlags } from './flags.ts';
 import { checkRecording, deliverRecord, recordingFlagOf } from './recording.ts';
@@ -27,7 +27,6 @@ export async function runCommand(args: readonly string[], flags: RunFlags, hooks
     const isReported = await reports.reporting.finish(swept.results, swept.stop);
     printEnding(swept, request);
     if (swept.stopped === null) await keepNew(request.corpus, swept.results, sweep, request.options.signal);
-    noteUnkeptFindings(request.corpus, reports.reporting);
     for (const argument of sweep.selection.emptyPaths) warn(`note: ${nothingIn(argument)}`);
     const isWritten = swept.isRecorded && isReported;
     return exitCodeOf({ ...outcomeOf(sweep, swept, reports), isWritten, isDeferred: flags.deferVerdict ?? false });

@@ -22,7 +22,7 @@ export async function prepareReports(sweep: PreparedSweep, request: RunRequest):
   const { args, flags, options, reporters, corpus } = request;
   const commandFor = (isOfProject: boolean) => sweepCommand(args, flags, isOfProject);
   const compare = await baselineOf(flags, sweep.selection, reporters, commandFor);
-  const hunt = flags.hunt && (await (await import('../hunt/gate.ts')).prepareHunt(sweep, options));
+  const hunt = flags.hunt && (await (await import('../hunt/gate.ts')).prepareHunt(sweep, corpus, options));
   const needsOrigin = compare !== null || reporters.some(({ reporter }) => reporter.isStored);
   const origin = needsOrigin ? await originOfSweep(sweep, request) : null;
   const kept = await runKept(corpus, sweep, options.signal);

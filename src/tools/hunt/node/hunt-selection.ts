@@ -62,7 +62,8 @@ export async function afterRegressions(
 
 /** Hunts each distinct configuration of some scenarios. Without a number of seeds, they share the time equally. */
 export async function huntSelection(selection: Selection, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
-  const unsaved = selection.subjects.filter(({ source }) => !plan.corpus?.holds(source.file));
+  const isSaved = (file: string) => plan.corpus?.holds(file) || plan.keep?.holds(file);
+  const unsaved = selection.subjects.filter(({ source }) => !isSaved(source.file));
   const { configurations: hunted, skipped } = configurationsOf({ ...selection, subjects: unsaved });
   for (const { path } of parseChanges(options).overrides) {
     const names = hunted.filter((each) => discards(each, path)).map(({ sources }) => placeOf(sources[0]!.scenario));
