@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { inBothForms } from '../../../core/base/text/commands.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
 import { diagnosticOf } from '../../../core/runner/facts/facts.ts';
-import type { Diagnostic, RunResult, ScenarioResult } from '../../../core/runner/scenario-result.ts';
+import type { Diagnostic, RunResult, RunViolation, ScenarioResult } from '../../../core/runner/scenario-result.ts';
 import { STEPS } from '../../../core/runner/steps/example-error.ts';
 import { MemoryStore, Sweep } from '../../../core/runner/sweep/sweep.ts';
 import { isCheap, workOf } from '../../../core/runner/work.ts';
@@ -26,7 +26,7 @@ import { originalPathOf } from '../formats/regression-file.ts';
 import { MOST_WORK, wouldHaveFailed } from './original.ts';
 import { outdatedResult } from './outdated.ts';
 import type { RerunPlan } from './rerun-plan.ts';
-import { mayRepeat, stretched } from './stretched.ts';
+import { mayRepeat, stretched, withSlowerNetwork } from './stretched.ts';
 
 /** The results of saved scenarios. */
 export interface Rerun {
@@ -49,7 +49,7 @@ export const NOTHING_RERUN: Rerun = { subjects: [], results: [] };
 const OTHER_SEEDS = { cheap: 100, costly: 10 } as const;
 /** A file without an original gets more seeds, as far as `MOST_WORK` allows. */
 const SEEDS_WITHOUT_ORIGINAL = 1000;
-/** How much longer the faults become, and the work for each factor as a fraction of the work of the seeds that passed. */
+/** How much longer the faults or latencies become, and the work for each factor as a fraction of the work of the seeds that passed. */
 const STRETCH = { factors: [4, 16], fractionOfWork: 0.5 } as const;
 
 const FIX_OR_DELETE = 'Fix the cause, or delete the file if the system need not tolerate such faults';
@@ -168,6 +168,7 @@ class RegressionCheck implements Rerun {
     const longer = await this.failureOfLongerFaults(passed, scenario);
     const result = withNote(isUndecided ? withoutSeeds(saved) : saved, longer?.diagnostic);
     doubt = longer?.diagnostic === undefined ? (doubt ?? longer?.doubt ?? null) : longer.doubt;
+    doubt ??= await this.failureOfSlowerNetwork(passed, scenario);
     this.attempts.set(result, { summary: tried.join(', '), doubt });
     return result;
   }
@@ -179,14 +180,13 @@ class RegressionCheck implements Rerun {
       for (const { subject, seeds, name } of passed) {
         const longer = stretched(subject, factor);
         if (longer === null) continue;
-        const ranges = [{ first: 1, last: Math.ceil((seeds * STRETCH.fractionOfWork) / factor) }];
-        const [result] = await sweep([{ subject: longer, seeds: { ranges, partial: true } }], this.plan, 1);
-        if (result === undefined || this.plan.stop.reason !== null) return { doubt: 'longer faults were not tried' };
+        const result = await this.sample(longer, seeds, factor);
+        if (result === null) return { doubt: 'longer faults were not tried' };
         const run = firstFailure(result);
         if (run === undefined) continue;
         const doubt = `${name} fails if its faults or their delays last ${factor} times as long`;
         other ??= { doubt };
-        const again = violationsOf(run, longer.scenario).find((each) => !each.expected && mayRepeat(each, saved));
+        const again = repeatedIn(run, longer.scenario, saved);
         if (again === undefined) continue;
         const message = `the failure returns with longer faults: ${doubt} (${again.property}, seed ${run.seed})`;
         return {
@@ -196,6 +196,29 @@ class RegressionCheck implements Rerun {
       }
     }
     return other;
+  }
+
+  /** A correct system may rely on the latency that its scenario states, so a failure here is only a doubt. */
+  private async failureOfSlowerNetwork(passed: readonly Passed[], saved: Scenario): Promise<string | null> {
+    for (const factor of STRETCH.factors) {
+      for (const { subject, seeds, name } of passed) {
+        const slower = withSlowerNetwork(subject, factor);
+        if (slower === null) continue;
+        const result = await this.sample(slower, seeds, factor);
+        if (result === null) return 'a slower network was not tried';
+        const run = firstFailure(result);
+        if (run !== undefined && repeatedIn(run, slower.scenario, saved) !== undefined)
+          return `${name} fails if its messages take ${factor} times as long`;
+      }
+    }
+    return null;
+  }
+
+  /** Runs a part of the seeds that passed in a stretched scenario, until one fails. Returns null if it is stopped. */
+  private async sample(subject: Subject, seeds: number, factor: number): Promise<ScenarioResult | null> {
+    const ranges = [{ first: 1, last: Math.ceil((seeds * STRETCH.fractionOfWork) / factor) }];
+    const [result = null] = await sweep([{ subject, seeds: { ranges, partial: true } }], this.plan, 1);
+    return this.plan.stop.reason === null ? result : null;
   }
 
   /** If a seed fails, the result contains only that seed. */
@@ -237,6 +260,10 @@ function firstFailure({ runs, scenario }: ScenarioResult): RunResult | undefined
   return [...runs].find(
     (run) => run.verdict === 'fail' || violationsOf(run, scenario).some(({ expected }) => !expected),
   );
+}
+
+function repeatedIn(run: RunResult, scenario: Scenario, saved: Scenario): RunViolation | undefined {
+  return violationsOf(run, scenario).find((each) => !each.expected && mayRepeat(each, saved));
 }
 
 function otherSeeds({ runs }: ScenarioResult, hasOriginal: boolean): number {
