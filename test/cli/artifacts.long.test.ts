@@ -80,8 +80,10 @@ describe('the artifact of a failing seed', () => {
     };
     const hash = '0123456789abcdef';
     const { stdout } = changed({ hash });
-    expect(stdout).toContain(`not ${hash}. It still violates vote-durability.`);
-    expect(stdout).not.toContain('corrected');
+    expect(stdout).toContain(
+      `differs from the artifact: the hash is ${kept.hash}, not ${hash}. It still violates vote-durability.`,
+    );
+    expect(stdout).not.toContain('is from splitbrain');
     const other = { ...kept.violation, property: 'log-matching' };
     expect(changed({ hash, violation: other }).stdout).toContain('now violates vote-durability instead of');
     const mended = forgetful.replace('bug: vote-not-persisted\n', '');
@@ -92,10 +94,10 @@ describe('the artifact of a failing seed', () => {
       tool: { name: 'splitbrain', version: '0.0.9' },
     });
     expect(passes.stdout).toMatch(
-      /instead of 0\.0\.9 the hash is [0-9a-f]{16}, not 0123456789abcdef\. This seed no longer fails/,
+      /artifact: the hash is [0-9a-f]{16}, not 0123456789abcdef\. This seed no longer fails/,
     );
     expect(passes.stdout).toContain(`recorded a violation of vote-durability: ${kept.violation.message}`);
-    expect(passes.stdout).toMatch(/simulation was corrected.* splitbrain 0\.0\.9 reproduces the recorded run/);
+    expect(passes.stdout).toMatch(/from splitbrain 0\.0\.9.* If your code has not changed, 0\.0\.9 reproduces/);
     expect(passes.code).toBe(0);
   });
 

@@ -15,14 +15,13 @@ export function compareWithArtifact(artifact: Artifact, result: RunResult): stri
       ? `This run matches the artifact's events: hash ${hash}. The artifact has no comparable digest, so values were not compared.`
       : `This run matches the artifact: hash ${hash}.`;
   }
-  const build = tool.version === version ? `this build of ${version}` : `${version} instead of ${tool.version}`;
-  const lines = [`This run differs from the artifact: with ${build} ${difference}. ${outcomeOf(artifact, violated)}`];
+  const lines = [`This run differs from the artifact: ${difference}. ${outcomeOf(artifact, violated)}`];
   if (violation?.message !== undefined)
     lines.push(`The artifact recorded a violation of ${violation.property}: ${violation.message}`);
   if (tool.version !== version) {
     lines.push(
-      'Unless your code has changed, the simulation was corrected between these versions. ' +
-        `splitbrain ${tool.version} reproduces the recorded run.`,
+      `The artifact is from splitbrain ${tool.version}, and this is ${version}. ` +
+        `If your code has not changed, ${tool.version} reproduces the recorded run.`,
     );
   }
   return lines.map((line) => printable(line)).join('\n');
