@@ -103,7 +103,7 @@ export interface Scenario {
     readonly periods?: number;
     /** @internal The factor for the protocol's default times, if the scenario writes one. */
     readonly timeScale?: number;
-    /** @internal Set if the scenario does not give the length of the settle phase. */
+    /** @internal Set if the user has not written the length of the settle phase. */
     readonly hasDefaultSettle?: true;
     /** @internal Set if the scenario names no seeds, so that those of a project file apply. */
     readonly hasDefaultSeeds?: true;

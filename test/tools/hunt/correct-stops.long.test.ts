@@ -52,7 +52,7 @@ describe('a server that ignores its clients for some time', () => {
   const MOST_SEEDS = 400;
 
   /** Runs the first seed of a kind of scenario that checks `progress`. */
-  function outcomeOf(kind: string, untilUs: number, within?: string) {
+  function outcomeOf(kind: string, untilUs: number, within?: string, settle?: string) {
     class Server extends Node<Reply> {
       onRequest(client: NodeId, { session, sequence }: Request) {
         if (this.now() < SILENT_FROM_US || this.now() >= untilUs)
@@ -72,6 +72,7 @@ describe('a server that ignores its clients for some time', () => {
     const fixed = {
       scenario: 'test',
       protocol: { use: 'silent' },
+      ...(settle && { run: { settle } }),
       expect: { always: [], ...(within && { eventually: [{ progress: true, within, after: 'settle' }] }) },
     };
     const base = new BaseScenario(fixed, 'test.yaml', registryWith([protocol]));
@@ -94,6 +95,12 @@ describe('a server that ignores its clients for some time', () => {
       const { result } = outcomeOf(kind, LATE_US);
       expect(result).toMatchObject({ verdict: 'inconclusive', inconclusive: [{ kind: 'slow-recovery' }] });
       expect(endsScenario(result)).toBe(false);
+    });
+
+    it("is told to remove 'run.settle' only if the user has written it", () => {
+      const remedyWith = (settle?: string) => outcomeOf(kind, LATE_US, undefined, settle).result.inconclusive[0]!.why;
+      expect(remedyWith()).toContain("list this in 'expect.eventually': ");
+      expect(remedyWith('10s')).toContain("remove 'run.settle'");
     });
 
     it.each([

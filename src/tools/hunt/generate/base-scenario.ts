@@ -34,12 +34,14 @@ export class BaseScenario {
   readonly listedLiveness: readonly EventuallyExpectation[];
   /** Null if the user has written no faults. */
   readonly limits: WrittenLimits | null;
+  private readonly hasWrittenSettle: boolean;
   private readonly tooShort = new Map<Microseconds, boolean>();
   private readonly clusters = new Map<string, Scenario['nodes']>();
 
   constructor(document: Document, file: string, registry: Registry) {
     this.file = file;
     this.registry = registry;
+    this.hasWrittenSettle = isRecord(document.run) && document.run.settle !== undefined;
     this.fixed = fixedIn(this.withNeedsOfBug(this.withListedProperties(document)));
     const { scenarios, problems, warnings } = this.load(this.fixed);
     if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
@@ -84,7 +86,8 @@ export class BaseScenario {
 
   load(document: Document) {
     const { file, registry } = this;
-    return loadScenarios({ file, text: JSON.stringify(document), registry, ...GENERATED });
+    const loaded = loadScenarios({ file, text: JSON.stringify(document), registry, ...GENERATED });
+    return this.hasWrittenSettle ? loaded : { ...loaded, scenarios: loaded.scenarios.map(withDefaultSettle) };
   }
 
   /** Loads a document that only adds expectations without a deadline to that of `scenario`. */
@@ -97,7 +100,7 @@ export class BaseScenario {
     };
     // The shorthands of programs may affect their expectations, and their runs cost far more than a load.
     const reused = capabilitiesOf(scenario.protocol).runsExecutables ? null : withExpectationsOf(input, scenario);
-    return reused ?? loadScenarios(input).scenarios[0]!;
+    return reused ?? this.load(document).scenarios[0]!;
   }
 
   /** Merges the fixed fields into generated ones, section by section. Fixed values take precedence. */
@@ -251,6 +254,11 @@ export class BaseScenario {
     this.clusters.set(key, cluster);
     return cluster;
   }
+}
+
+/** A remedy must not ask the user to remove a `run.settle` that the hunt has generated. */
+function withDefaultSettle(scenario: Scenario): Scenario {
+  return { ...scenario, run: { ...scenario.run, hasDefaultSettle: true } };
 }
 
 /** Removes the seeds, and the expectations that depend on a particular scenario. `eventually: []` is kept. */
