@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { writeLock } from '../api/locks.ts';
 import { binary, splitbrain, temporaryDirectory } from './binary.ts';
+import { builtInProject } from './gate/project.ts';
 
 it('keeps a new failure once, reports its fix, and reports a regression everywhere', () => {
   const directory = temporaryDirectory();
@@ -39,6 +40,68 @@ it('keeps a new failure once, reports its fix, and reports a regression everywhe
   expect(JSON.parse(read('r.ndjson').trim().split('\n').at(-1)!)).toMatchObject({ file: kept, verdict: 'fail' });
   expect(read('r.xml')).toContain('<failure');
   expect(read('r.md')).toContain('## splitbrain: ✖ fail');
+});
+
+/** A node marks the silence of its peer. The scenario has an isolation that causes it, and a needless pause. */
+function watcher(timeoutMs: number, never: string) {
+  return {
+    'main.mjs': `export default (node) => {
+      let heard = Date.now();
+      node.handle('Beat', () => { heard = Date.now(); });
+      setInterval(() => {
+        node.send(node.peers[0], 'Beat', {});
+        if (Date.now() - heard > ${timeoutMs}) node.mark('silence');
+      }, 100);
+    };`,
+    'tests/watch.yaml': `{ scenario: watch, protocol: { main: ../main.mjs }, nodes: 2, run: { for: 1s, settle: 0s, seeds: 2 },
+      faults: [{ at: 150ms, isolate: n1, for: 300ms }, { at: 800ms, pause: n2, for: 1ms }], expect: { always: [], never: [${never}] } }`,
+  };
+}
+
+it.each([
+  { never: 'silence', keepsFaults: true, code: 0, word: 'UNCONFIRMED' },
+  { never: '{ mark: silence, in: every-scenario }', keepsFaults: false, code: 3, word: 'UNDECIDED' },
+])(
+  'keeps the forbidden mark $never, and judges it only where it is forbidden',
+  ({ never, keepsFaults, code, word }) => {
+    const { cli, read, write } = builtInProject(watcher(250, never));
+    const kept = 'old/watch-never-silence.yaml';
+    expect(cli('run --keep old')).toMatchObject({ code: 1, stderr: expect.stringContaining(`✖ NEW    ${kept}`) });
+    expect(read(kept).includes('pause: n2')).toBe(keepsFaults);
+    expect(cli('run --keep old').stderr).toMatch(/✖ FAILS.*nothing new to keep/s);
+
+    write('main.mjs', watcher(600, never)['main.mjs']);
+    expect(cli('run --keep old')).toMatchObject({ code, stderr: expect.stringContaining(`${word}  ${kept}`) });
+  },
+);
+
+/** Each node sends numbered updates, and marks one that it applies out of order. */
+function updates({ periodMs, dropsOld }: { readonly periodMs: number; readonly dropsOld: boolean }): string {
+  return `export default (node) => {
+    let [sent, applied] = [0, 0];
+    node.handle('Update', ({ number }) => {
+      if (number < applied && !${dropsOld}) node.mark('reordered');
+      applied = Math.max(applied, number);
+    });
+    setInterval(() => node.send(node.peers[0], 'Update', { number: ++sent }), ${periodMs});
+  };`;
+}
+
+it.each([
+  { latency: 'the default latency', network: '{}', periodMs: 2 },
+  { latency: 'a distribution', network: '{ latency: { uniform: [4ms, 20ms] } }', periodMs: 8 },
+])('does not call a race gone if a slower sender outlasts $latency', ({ network, periodMs }) => {
+  const { cli, write } = builtInProject({
+    'main.mjs': updates({ periodMs, dropsOld: false }),
+    'tests/order.yaml': `{ scenario: order, protocol: { main: ../main.mjs }, nodes: 2, network: ${network},
+      run: { for: 300ms, settle: 0s, seeds: 2 }, expect: { always: [], never: [{ mark: reordered, in: every-scenario }] } }`,
+  });
+  expect(cli('run --keep old').code).toBe(1);
+  write('main.mjs', updates({ periodMs: 3 * periodMs, dropsOld: false }));
+  const slower = expect.stringMatching(/UNCONFIRMED.*fails if its messages take 4 times as long/);
+  expect(cli('run --keep old')).toMatchObject({ code: 0, stderr: slower });
+  write('main.mjs', updates({ periodMs, dropsOld: true }));
+  expect(cli('run --keep old')).toMatchObject({ code: 0, stderr: expect.stringContaining('✔ GONE') });
 });
 
 it('reports an outdated file as inconclusive, and runs the other files', () => {

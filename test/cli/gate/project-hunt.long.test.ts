@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { HuntResult } from '../../../src/tools/hunt/generate/result.ts';
@@ -52,20 +52,32 @@ it('hunts a planted bug if no correct scenario is selected, and otherwise prints
 
 it('fails a sweep until the finding is fixed, and stores no position', () => {
   const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
-  const failed = cli('run --hunt --keep kept --reporter json=report.json');
+  const failed = cli('run --hunt --reporter json=report.json');
   expect(failed).toMatchObject({
-    stderr: expect.stringContaining('--keep does not save the findings of --hunt'),
     code: 1,
     stdout: expect.stringContaining('hunt of tests/a.yaml  violates linearizable'),
   });
   expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
   expect(cli('merge report.json').code).toBe(1);
   write('store.js', store({ isDurable: true }));
-  const fixed = cli('run --hunt --keep kept');
-  expect(fixed.stderr).not.toContain('--keep');
+  const fixed = cli('run --hunt');
   expect(fixed).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
   expect(fixed.stderr).not.toContain('store-linearizable.yaml');
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
+});
+
+it("saves a finding once in the directory of --keep, and still reruns the project's corpus", () => {
+  const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
+  const files = ['store-linearizable.original', 'store-linearizable.yaml'];
+  expect(cli('run --hunt --keep kept').stdout).toContain('kept/store-linearizable.yaml');
+  expect(existsSync(join(directory, 'corpus'))).toBe(false);
+  cli('run --reporter json=report.json');
+  expect(cli('merge report.json --hunt --keep kept').stderr).toContain('✖ FAILS  kept/store-linearizable.yaml');
+  expect(readdirSync(join(directory, 'kept'))).toEqual(files);
+
+  renameSync(join(directory, 'kept'), join(directory, 'corpus'));
+  write('store.js', store({ isDurable: true }));
+  expect(cli('run --hunt --keep kept')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
 });
 
 /** A protocol without properties, in which the others lead once a node has restarted. Several leaders may be its design. */

@@ -385,7 +385,10 @@ function withSeed(document: Document, seed: number): Document {
  * Removes all properties except the violated one. Also writes out default values, because only explicit fields can be
  * shrunk.
  */
-function withExplicitFields({ document, violation, result }: Failing, { scenario, keepsScenario }: ShrinkPlan): Document {
+function withExplicitFields(
+  { document, violation, result }: Failing,
+  { scenario, keepsScenario }: ShrinkPlan,
+): Document {
   const { property, kind, atUs } = violation;
   const { expect, run, nodes, clients } = scenario;
   // A violation after the end of the run needs the liveness property for which the run was continued.
