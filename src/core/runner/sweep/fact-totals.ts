@@ -27,10 +27,18 @@ export class FactTotals {
     const warnings: string[] = [];
     for (const fact of factsOf(run)) {
       if (isCodeWarning(fact)) warnings.push(fact.message);
-      else tallies.add(this.tallies.getOrInsertComputed(keyOf(fact), () => emptyTallyOf(fact)));
+      else tallies.add(this.tallyOf(fact, run.seed));
     }
     for (const tally of tallies) tally.add(run.seed);
     this.warnings = withWarnings(this.warnings, warnings);
+  }
+
+  /** A tally may say that a property recovered late only if that is all that kept it from passing, in every seed. */
+  private tallyOf(fact: SeedFact, seed: number): FactTally {
+    const tally = this.tallies.getOrInsertComputed(keyOf(fact), () => emptyTallyOf(fact));
+    if (tally.kind !== 'slow-recovery' || fact.kind === tally.kind) return tally;
+    const why = tally.seeds === 0 ? fact.message : `in seed ${seed}, ${fact.message}`;
+    return Object.assign(tally, { kind: fact.kind, why });
   }
 
   /** @internal */
