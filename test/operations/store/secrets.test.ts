@@ -57,8 +57,9 @@ describe('a secret', () => {
     ...['API_URL=https://api.example.com:8443/v2/orders', 'DB=postgres://10.0.0.1/shop?sslmode=disable'],
     ...['DATA=/var/lib/k8s/orders', 'KEY_FILE=./certs/server.pem', 'TOKEN_URL=https://login/oauth', 'AUTHOR=somebody'],
     ...['BUCKET=shop-daily-invoices', 'ZONE=us-gov-west-1', 'HOST=shop-daily-invoice-store.example.com'],
-    ...['QUEUE=orders-dead-letter-queue', 'PGHOST=db.example.com', 'POSTGRES_DB=shop_test2', 'ISOLATION=SERIALIZABLE'],
+    ...['QUEUE=orders-dead-letter', 'PGHOST=db.example.com', 'POSTGRES_DB=shop_test2', 'ISOLATION=SERIALIZABLE'],
     ...['SORT_KEY=created_at', 'ADDRESSES=alpha.local,beta.local', 'UPSTREAM=http://orders-api:8080', 'OUT=../my-logs'],
+    ...['DB_USER=order_service', 'TZ=Europe/London', 'KAFKA_GROUP_ID=billing-consumers'],
     ...['BROKERS=kafka1:9092,kafka2:9092', 'MAX_TOKENS=100', 'TOKEN_TTL=86400000', 'REQUIRE_PASSWORD=false'],
     ...[
       'COOKIE_DOMAIN=example.com',
@@ -94,6 +95,7 @@ describe('a secret', () => {
       'SEAL=PANDA_MELON',
       'SEAL=pandamelonrocketship',
     ],
+    ...['NTFY_TOPIC=jolly-heron-bakes-bread', 'HOOK_URL=https://chat/quiet-badger'],
     ...['RABBITMQ_ERLANG_COOKIE=snowdrop', 'ADMIN=Xk9#mQ2', 'STRIPE_SK=butterscotch'],
   ])('is the value of %s', (line) => {
     expect(isMasked(line)).toBe(true);
@@ -170,6 +172,7 @@ describe('a secret', () => {
     ['https://hooks/services/T000/FAKEwithoutAnyDigitsAtAll', 'FAKEwithoutAnyDigitsAtAll'],
     ['x-team=FAKE5abc/def,region=north', 'FAKE5abc/def'],
     ['Instrumentation=fa4e04e0-4f89-11d3-9a0c-0305e82c3301;Live=https://in/', 'fa4e04e0-4f89-11d3-9a0c-0305e82c3301'],
+    ['https://files/s/fuzzy-lemur-paints-boats', 'fuzzy-lemur-paints-boats'],
     ['Bearer FAKE7bearer', 'FAKE7bearer'],
   ])('includes the part of %s that may be a key', (url, key) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `LINK=${url}`), []);

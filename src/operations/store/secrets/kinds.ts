@@ -1,6 +1,6 @@
 // Decides from a variable's name and value whether it is a credential, may be one, or is plainly none.
 import { isDistinctive, type Secret } from '../../../core/base/text/secrets.ts';
-import { passwordsIn, withParts } from './parts.ts';
+import { PASSPHRASE, passwordsIn, withParts } from './parts.ts';
 
 /** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey`, `STRIPE_SK` or `TOKEN_2`, after `wordsOf`. */
 const CREDENTIAL = new RegExp(
@@ -11,13 +11,13 @@ const CREDENTIAL = new RegExp(
   ].join('|')})( ?\\d+)?$`,
 );
 /** A word that suggests a credential wherever it is in a name. */
-const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|webhook|\b(sig(nature)?|pin|pw)\b/;
+const SENSITIVE = /pass|pwd|secret|token|key|credential|auth(?!or\b)|salt|hook|\b(sig(nature)?|pin|pw)\b/;
 /** The key of a record, and a setting that is about a credential, such as `TOKEN_URL`. */
 const NO_CREDENTIAL = new RegExp(
   [
     String.raw`\b(partition|sort|range|primary|foreign|routing|shard|cache|lock|leader|object) ?key$`,
     String.raw`\b(table|index|dynamo ?(db)?|ddb|[gl]si ?\d*) sk$`,
-    '(?<!webhook) (url|uri|endpoint|host|path|file|dir)$',
+    '(?<!hook) (url|uri|endpoint|host|path|file|dir)$',
     ' (name|prefix|header|mode|type|method|provider|algorithm|issuer|audience|realm)$',
     String.raw`\bkeyspace$`,
   ].join('|'),
@@ -28,7 +28,8 @@ const SETTING = new RegExp(
     'host|name|database',
     String.raw`\b(server|broker|peer|node|member|domain|origin|addr|address(es)?)`,
     String.raw`\b(url|uri|endpoint|path|file|dir|directory|prefix)`,
-    String.raw`\b(bucket|queue|topic|table|db|schema|namespace|cluster|service|image|region|zone)`,
+    String.raw`\b(bucket|queue|topic|exchange|group( id)?|table|index|db|schema|user)`,
+    String.raw`\b(namespace|cluster|service|image|region|zone|timezone|tz)`,
     String.raw`\b(env|environment|mode|level|type|role|format|policy|strategy)`,
   ].join('|')})s?$`,
 );
@@ -77,7 +78,7 @@ export function canBeSecret(secret: Secret): boolean {
   return isSensitiveName(name) || name.includes(':') || !isPlain(secret);
 }
 
-/** A passphrase looks like the name of a bucket or a host, so only the variable's name can tell them apart. */
+/** A short passphrase looks like the name of a bucket or a host, so only the variable's name can tell them apart. */
 function isPlain(variable: Secret): boolean {
   const { name, value } = variable;
   const saysWhatItIs = [SETTING, NO_CREDENTIAL].some((ending) => ending.test(wordsOf(name)));
@@ -87,6 +88,7 @@ function isPlain(variable: Secret): boolean {
 
 /** Whether a value is only words, as a name, a host, a path or a URL without credentials is. */
 function isOnlyWords(value: string): boolean {
+  if (PASSPHRASE.test(value)) return false;
   if (CONSTANT.test(value)) return !UNPRONOUNCEABLE.test(value.toLowerCase());
   const [place = '', query = ''] = value
     .replace(SCHEME, '')

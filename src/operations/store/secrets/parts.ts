@@ -33,6 +33,8 @@ const PATH = /^[/.~]/;
 const NAME_OF_KEYS = /(auth|keys|tokens|secrets|passwords|credentials)$/i;
 /** A URL without a password may have a token in place of its user. */
 const ONLY_USER = /(?<=:\/\/)[^:/?@]+(?=@)/g;
+/** Four words or more, without the dots or slashes of a host or a path. */
+export const PASSPHRASE = /^[a-z\d]+([-_][a-z]+\d*){3,}$/i;
 /** A word has digits only at its end, as in `postgres16`, and rarely has 20 letters in both cases. */
 const isGenerated = (word: string) =>
   (word.length >= 8 && /\d[a-z]/i.test(word)) || (word.length >= 20 && /[a-z]/.test(word) && /[A-Z]/.test(word));
@@ -51,10 +53,11 @@ function possibleKeysIn({ name, value }: Secret): readonly string[] {
     return PATH.test(field) ? [] : [field];
   };
   const isListOfKeys = !isUrl && NAME_OF_KEYS.test(name);
+  const mayBeKey = (part: string) => PASSPHRASE.test(part) || part.split(/[^a-z\d]+/i).some(isGenerated);
   const parts = value
     .split(SEPARATORS)
     .flatMap(partsOf)
-    .filter((part) => part !== value && (isListOfKeys || part.split(/[^a-z\d]+/i).some(isGenerated)));
+    .filter((part) => part !== value && (isListOfKeys || mayBeKey(part)));
   return [...parts, ...(value.match(ONLY_USER) ?? [])];
 }
 
