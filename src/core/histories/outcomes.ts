@@ -78,7 +78,7 @@ function isFalse(status: Json | undefined): boolean {
 }
 
 /** Whether an error means that the client stopped waiting, or lost its connection. */
-function isInterruption(error: Json | undefined): boolean {
+export function isInterruption(error: Json | undefined): boolean {
   const text = JSON.stringify(error) ?? '';
   const isClientTimeout = TIMEOUT.test(text) && !OF_SERVER.test(text);
   return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);

@@ -10,6 +10,8 @@ interface Increments {
   /** The bounds of the values that the counter can reach. */
   lowest: number;
   highest: number;
+  /** The greatest common divisor of the amounts, by which any two totals differ. */
+  step: number;
   readonly results: Set<number>;
   highestResult: number;
 }
@@ -37,7 +39,7 @@ export function checkIncrements(
   { value, line }: FirstTotal,
 ): ConditionVerdict {
   const asTotals = checkTotals(history, model, condition, options);
-  if (asTotals.verdict !== 'fail' || mustBeTotals(resultsOf(history, model.initial as number))) return asTotals;
+  if (asTotals.verdict !== 'fail' || mustBeTotals(history, model.initial as number)) return asTotals;
   const withoutResults = checkHistory(history, model, condition, options);
   // This counterexample holds under both readings.
   if (withoutResults.verdict === 'fail') return withoutResults;
@@ -51,9 +53,12 @@ export function checkIncrements(
 }
 
 /** Whether the results are values that the counter can have, and cannot be revisions, amounts or a status code. */
-function mustBeTotals(results: readonly IncrementResult[]): boolean {
+function mustBeTotals(history: History, initial: number): boolean {
+  const results = resultsOf(history, initial);
+  const isReachable = ({ result, ofKey: { lowest, highest, step } }: IncrementResult) =>
+    lowest <= result && result <= highest && (result - initial) % step === 0;
   return (
-    results.every(({ result, ofKey }) => ofKey.lowest <= result && result <= ofKey.highest) &&
+    results.every(isReachable) &&
     results.some(({ mayBeRevision }) => !mayBeRevision) &&
     results.some(({ result, amount }) => result !== amount) &&
     results.some(({ result }) => result !== results[0]!.result)
@@ -64,7 +69,13 @@ function resultsOf(history: History, initial: number): readonly IncrementResult[
   const byKey = new Map<string, Increments>();
   const open = new Map<number, { amount: number; earlierResult: number; ofKey: Increments }>();
   const results: IncrementResult[] = [];
-  const unused = () => ({ lowest: initial, highest: initial, results: new Set<number>(), highestResult: -Infinity });
+  const unused = () => ({
+    lowest: initial,
+    highest: initial,
+    step: 0,
+    results: new Set<number>(),
+    highestResult: -Infinity,
+  });
   for (let index = 0; index < history.length; index++) {
     const { type, f, process, key, value } = history.at(index) as HistoryEvent;
     if (f !== 'increment') continue;
@@ -72,6 +83,7 @@ function resultsOf(history: History, initial: number): readonly IncrementResult[
       const amount = (value ?? 1) as number;
       const ofKey = byKey.getOrInsertComputed(key, unused);
       ofKey[amount < 0 ? 'lowest' : 'highest'] += amount;
+      ofKey.step = greatestCommonDivisor(ofKey.step, Math.abs(amount));
       open.set(process, { amount, earlierResult: ofKey.highestResult, ofKey });
     } else if (type === 'ok' && typeof value === 'number') {
       const { amount, earlierResult, ofKey } = open.get(process)!;
@@ -82,6 +94,10 @@ function resultsOf(history: History, initial: number): readonly IncrementResult[
     }
   }
   return results;
+}
+
+function greatestCommonDivisor(one: number, other: number): number {
+  return other > 0 ? greatestCommonDivisor(other, one % other) : one;
 }
 
 /** A file does not say whether totals are those after or before the increment, so it fails only if neither fits. */

@@ -57,6 +57,7 @@ describe('outcomes with two readings', () => {
   it.each([
     ['cache_refresh', 'ok', 'failed'],
     ['ok,error', 'true,', 'false,fetch failed'],
+    ['ok,reason', 'true,', 'false,timeout'],
     ['acked', 'true', 'false'],
   ])('under %s, leave a verdict that both readings share', async (names, usual, ofWrite) => {
     const reading = (value: number) =>
@@ -73,6 +74,8 @@ describe('outcomes with two readings', () => {
   it.each([
     ['ok,error', 'true,', 'false,ConnectionLoss', 'inconclusive'],
     ['ok,error', 'true,', 'false,rolled back', 'fail'],
+    ['ok,message', 'true,', 'false,request timed out', 'inconclusive'],
+    ['ok,message', 'true,', 'false,quota exceeded', 'fail'],
     ['acked', 'true', 'false', 'inconclusive'],
     ['previous', 'committed', 'aborted', 'inconclusive'],
   ])('under %s, with %j and %j, make a transaction that was read %s', async (names, usual, ofWrite, verdict) => {
@@ -104,6 +107,14 @@ describe('the results of three successive increments', () => {
     const reading = (value: number) =>
       verdictOf('client,op,value,output,start,end', ...increments, `b,read,,${value},8,9`);
     expect([await reading(15), await reading(10)]).toEqual(['inconclusive', 'fail']);
+  });
+
+  it.each([
+    [[1, 1, 2], 'inconclusive'],
+    [[5, 5, 15], 'fail'],
+  ])('%j are totals only if sums of the amounts can give them', async (results, verdict) => {
+    const increments = results.map((result, index) => `c${index},increment,5,${result},1,2`);
+    expect(await verdictOf('client,op,value,output,start,end', ...increments, 'b,read,,15,8,9')).toBe(verdict);
   });
 
   it('may have the names of Redis commands', async () => {

@@ -2,6 +2,7 @@ import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/h
 import {
   compareWithError,
   isBareFalse,
+  isInterruption,
   isUnexplainedFalse,
   outcomeNamed,
   outcomeOf,
@@ -158,8 +159,9 @@ export class EventParser {
         `The outcome ${shown(status)} was taken as unknown, because the operation has no 'end'. Add the time of the response.`,
       );
     const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
-    const mayBeUnknown = hasEnded && isUnexplainedFalse(status, fields.error);
-    if (mayBeUnknown) this.unexplainedError ??= { error: fields.error!, line };
+    const unexplained = hasEnded ? this.unexplainedErrorOf(status, fields.error) : undefined;
+    const mayBeUnknown = unexplained !== undefined;
+    if (mayBeUnknown) this.unexplainedError ??= { error: unexplained, line };
     const call = {
       process: this.processes.numberOf(fields.process ?? 0, 'invoke')!,
       f,
@@ -174,6 +176,12 @@ export class EventParser {
     };
     this.fields.seeOutcome((outcome ?? 'ok') === 'ok', (status ?? '') !== '');
     return call;
+  }
+
+  /** A logger may put the reason for a failure in a field of its own, such as `message`. */
+  private unexplainedErrorOf(status: Json | undefined, error: Json | undefined): Json | undefined {
+    if (isBareFalse(status, error)) return this.fields.unusedValues.find(isInterruption);
+    return isUnexplainedFalse(status, error) ? error : undefined;
   }
 
   /** Returns the operation, its key and its argument, which some formats nest in one field. */

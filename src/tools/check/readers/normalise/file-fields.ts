@@ -25,6 +25,7 @@ interface Field {
   /** The number of records in which the field had a value that was not used. */
   timesIgnored: number;
   firstIgnored: Json;
+  lastIgnored: Json;
   varies: boolean;
   readonly evidence: OutcomeEvidence;
 }
@@ -84,6 +85,11 @@ export class FileFields {
   /** Records that a known field of the latest record was not used. */
   ignore(meaning: FieldName, value: Json | undefined): void {
     if (value !== undefined) this.note(this.sources[meaning]!, value);
+  }
+
+  /** The values of the latest record that were not used. */
+  get unusedValues(): readonly Json[] {
+    return this.unused.map(({ lastIgnored }) => lastIgnored);
   }
 
   /**
@@ -166,6 +172,7 @@ export class FileFields {
   private note(field: Field, value: Json): void {
     if (value === null || value === '') return;
     field.timesIgnored++;
+    field.lastIgnored = value;
     field.evidence.see(value, this.records - 1);
     this.unused.push(field);
     if (value === field.firstIgnored) return;
@@ -197,6 +204,7 @@ export class FileFields {
       isSource: false,
       timesIgnored: 0,
       firstIgnored: null,
+      lastIgnored: null,
       varies: false,
       evidence: new OutcomeEvidence(prefix + name, meaningOf(name) !== null),
     };
