@@ -1,10 +1,13 @@
 // The bundler declares the top-level `const`, `let` and `class` of an ES module with `var`, so a read before the
 // declaration would give undefined. These edits make such a read throw, as it does in Node.
 import type { AnyNode, Identifier, Statement } from 'acorn';
+import { isTypeScript } from '../../../../io/imports.ts';
 import { type Edit, insertion, replaceReference } from '../edits.ts';
 import { type Layout, statementsOf } from './layout.ts';
 
 const LEXICAL_DECLARATION = /^(export\s+)?(default\s+)?(abstract\s+)?(const(?!\s+enum\b)|let|class)\b/;
+/** The bundler gives `export default VALUE` a variable. A function declaration needs none, and stays hoisted. */
+const DEFAULT_EXPORT = /^(export\s+)?default(?![\w$\P{ASCII}])/u;
 const LEXICAL_KEYWORD = /\b(const|let)[ \t]*$/;
 /** A comma that continues a declaration, unless it follows the bare names of a new one, as in `var a, b,`. */
 const NEXT_DECLARATOR = /(?<!\bvar\s[\w$\s,]*),\s*$/;
@@ -38,7 +41,7 @@ export class DeadZones {
 
   private restoreDeclaration(statement: Statement): void {
     if (statement.type !== 'VariableDeclaration' || statement.kind !== 'var') return;
-    if (!LEXICAL_DECLARATION.test(this.sourceAround(statement).after)) return;
+    if (!LEXICAL_DECLARATION.test(this.sourceAround(statement).after) && !this.isDefaultExport(statement)) return;
     this.edits.push({ start: statement.start, end: statement.start + 'var'.length, text: 'let' });
   }
 
@@ -52,13 +55,19 @@ export class DeadZones {
         continue;
       }
       const { before } = this.sourceAround(assignment.left);
-      isLexical = LEXICAL_KEYWORD.test(before) || (isLexical && NEXT_DECLARATOR.test(before));
+      const startsDeclaration = LEXICAL_KEYWORD.test(before) || this.isDefaultExport(assignment.left);
+      isLexical = startsDeclaration || (isLexical && NEXT_DECLARATOR.test(before));
       for (const name of isLexical ? namesIn(assignment.left) : []) {
         const flag = flagOf(name);
         this.guarded.add(name);
         this.edits.push(insertion(wrapper.start, `var ${flag};`), insertion(assignment.end, `, ${flag} = true`));
       }
     }
+  }
+
+  /** tsx compiles a default export to a `var`, so TypeScript may read one early. */
+  private isDefaultExport(node: AnyNode): boolean {
+    return DEFAULT_EXPORT.test(this.sourceAround(node).after) && !isTypeScript(this.layout.originOf(node)!.path);
   }
 
   /** Returns the source before a node, from the previous line on, and the rest of its own line. */
