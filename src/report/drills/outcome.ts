@@ -42,8 +42,10 @@ export function outcomeOf(result: ScenarioResult): Outcome {
   const metric = metricOfHarm(result);
   const waits = waitsOf(result, metric);
   const effect = effectOf(result, metric, waits);
-  if (firstFailure === null)
-    return { kind: effect, effect, why: effect === 'waited' ? whyItWaited(result, waits) : null };
+  if (firstFailure === null) {
+    const why = effect === 'waited' ? whyItWaited(result, Math.max(waits, unfinishedOf(result, metric))) : null;
+    return { kind: effect, effect, why };
+  }
   const properties = [...violated.keys()].map(displayLabel).join(', ');
   return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}` };
 }
@@ -58,6 +60,8 @@ function effectOf(result: ScenarioResult, metric: string, waits: number): Outcom
   if (count === 0) return 'unmeasured';
   if (waits > 0) return 'waited';
   if (isPartial(result)) return 'partial';
+  // Clients that ask rarely see only the end of a wait, so its outage is shorter than its recovery.
+  if (censored > 0) return 'waited';
   if (decidesOnce(scenario.protocol)) return 'decided';
   if (metric !== RECOVERY_TIME) return metrics[FAILOVER_TIME]?.count ? 'recovered' : 'continued';
   // No client notices a wait that is shorter than an ordinary operation.
