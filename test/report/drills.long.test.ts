@@ -98,6 +98,16 @@ describe('the single points of failure', () => {
     });
   });
 
+  it.each([
+    [2, 'waited for the fault to end: only 1 of 2', 'Single points of failure: leader, follower.'],
+    [3, 'recovered by itself', 'found no single point of failure'],
+  ])('of %d Raft servers do not depend on how often the client asks', (nodes, outcome, summary) => {
+    const text = `protocol: raft\nnodes: ${nodes}\nclients: { count: 1, rate: 10/m }\nrun: { seeds: 3 }`;
+    const { stdout, outcomes } = drilled(`${text}\ndrills: crash`);
+    expect(outcomes['crash-leader']).toContain(outcome);
+    expect(stdout).toContain(summary);
+  });
+
   it('are not ruled out if nothing measures the service', () => {
     const { stdout } = drilled('protocol: multi-primary\nclients: 0\nrun: { seeds: 1 }\ndrills: crash');
     expect(stdout).toContain('has no service that could be measured');
@@ -168,6 +178,34 @@ describe.each(['', 'expect: { always: [restarts] }'])('a property that concerns 
   it('is listed as not checked in the report of another drill', () => {
     const { stdout } = checking('', '[crash, pause]', '--variant', 'pause-leader');
     expect(stdout).toContain('restarts, because this drill does not exercise it');
+  });
+});
+
+describe('the only property of a protocol, which concerns only restarts', () => {
+  const source = `import { defineProtocol, Node } from 'splitbrain';
+    class Server extends Node {
+      onStart() { if (this.options.reports && this.now() > 0) this.observe({ kind: 'own:restarted' }); }
+    }
+    export default defineProtocol({
+      name: 'own', about: 'Reports restarts.', nodes: 3, node: Server, receives: {}, timers: {},
+      survives: ['crash', 'restart', 'pause'],
+      options: { reports: { kind: 'flag', about: 'report restarts', default: true } },
+      properties: [{ name: 'restarts', about: 'Checks restarts.', source: 'this test', create: () => ({ onOwnRestarted() {} }) }],
+    });`;
+  const drilling = (text: string, ...flags: string[]) =>
+    drilledWith({ 'own.mjs': source }, `protocol: { use: ./own.mjs }\nrun: { seeds: 2 }\n${text}`, ...flags);
+
+  it('is enough for the other drills too', () => {
+    expect(drilling('drills: [crash, pause]').code).toBe(0);
+  });
+
+  it('is not enough if the drill that exercises it does not run', () => {
+    expect(drilling('drills: [crash, pause]', '--variant', 'pause-any').code).toBe(3);
+  });
+
+  it('is not enough for a row of the matrix in which no drill exercises it', () => {
+    const { code, stdout } = drilling('drills: [crash, pause]\nmatrix: { protocol.reports: [true, false] }');
+    expect([code, stdout]).toEqual([3, expect.stringContaining('3 passed, 3 inconclusive')]);
   });
 });
 

@@ -20,6 +20,8 @@ export interface Totals
   readonly hasVerdict: boolean;
   /** The expectations that only the seeds which did not run can decide, such as `violated: linearizable`. */
   readonly leftToOtherSeeds: readonly string[];
+  /** True if an expectation does not apply to this drill, but to another of the same cluster. */
+  readonly isCheckedInOtherDrills: boolean;
   /** The checks that apply by default and examined nothing, with the reason. */
   readonly idleDefaults: readonly (readonly [name: string, why: string])[];
 }

@@ -4,10 +4,11 @@ import { isOnlyShown } from '../../metrics/statistics/bounds.ts';
 import { total } from '../checks/examined.ts';
 import type { ExpectationResult } from '../expectation-result.ts';
 import { isPart } from '../facts/scope.ts';
+import { isCheckedInOtherDrills } from '../sweep/control-variants.ts';
 import { idlePropertiesIn } from '../sweep/drill-checks.ts';
 import type { Totals } from './rule.ts';
 
-type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds'>;
+type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds' | 'isCheckedInOtherDrills'>;
 
 export function sweepTotalsOf(given: GivenTotals): Totals {
   const left = given.expectations.filter((expectation) => isLeftToOtherSeeds(expectation, given));
@@ -15,7 +16,13 @@ export function sweepTotalsOf(given: GivenTotals): Totals {
   const hasVerdict =
     (given.scope === 'part' && left.length > 0) || given.expectations.some((each) => isJudged(each, given));
   const leftToOtherSeeds = left.map(({ kind, name }) => `'${kind}: ${name}'`);
-  return { ...given, hasVerdict, leftToOtherSeeds, idleDefaults: idleDefaultsOf(given) };
+  return {
+    ...given,
+    hasVerdict,
+    leftToOtherSeeds,
+    idleDefaults: idleDefaultsOf(given),
+    isCheckedInOtherDrills: isCheckedInOtherDrills(given.scenario, given.evidence, given.swept),
+  };
 }
 
 function isLeftToOtherSeeds({ kind, name, verdict }: ExpectationResult, { scenario, scope }: GivenTotals): boolean {

@@ -26,6 +26,15 @@ export function isHealthyDrill({ drill }: Scenario): boolean {
   return drill?.longWaitUs === null;
 }
 
+/** Whether another drill of the same cluster has checked something that does not apply to this one. */
+export function isCheckedInOtherDrills(scenario: Scenario, evidence: Evidence, all: readonly Swept[]): boolean {
+  const clusterOf = ({ axes }: Scenario) => JSON.stringify(axes.slice(0, -1));
+  const isOfCluster = (other: Scenario) => areSiblings(scenario, other) && clusterOf(other) === clusterOf(scenario);
+  return inapplicableIn(scenario, evidence).some((name) =>
+    all.some((each) => isOfCluster(each.scenario) && !each.inapplicable.includes(name)),
+  );
+}
+
 /** Whether the verdict on a scenario must wait for those of its siblings. */
 export function mayBeControl(swept: Swept): boolean {
   const { scenario, inapplicable } = swept;

@@ -6,6 +6,7 @@ export interface Checked extends Pick<Totals, 'scenario' | 'hasVerdict' | 'idleD
   readonly seeds: { readonly run: number; readonly passed: number };
   readonly evidence: CheckTotals;
   readonly leftToOtherSeeds?: Totals['leftToOtherSeeds'];
+  readonly isCheckedInOtherDrills?: boolean;
   /** A hunt has no figures, and ignores bounds on them. */
   readonly isHunt?: boolean;
 }

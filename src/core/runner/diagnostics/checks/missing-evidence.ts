@@ -50,7 +50,7 @@ function overallGaps(checked: Checked): readonly Found[] {
   // Such a program may run for ever on purpose, so it decides the verdict only if no property was checked.
   const kind = hasVerdict ? 'not-covered' : 'maybe-test';
   const gaps = doubtful.map((program): Found => ({ kind, gap: 'waiting-program', program }));
-  if (!hasEvidence) return [nothingChecked(checked), ...gaps];
+  if (!hasEvidence) return checked.isCheckedInOtherDrills ? gaps : [nothingChecked(checked), ...gaps];
   if (hasVerdict || hasFinishedTest || unfinished !== null) return gaps;
   return [...gaps, { kind: 'not-covered', gap: 'only-exceptions' }];
 }
