@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { HuntResult } from '../../../src/tools/hunt/generate/result.ts';
@@ -66,18 +66,18 @@ it('fails a sweep until the finding is fixed, and stores no position', () => {
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
 });
 
-it("saves a finding once in the directory of --keep, and still reruns the project's corpus", () => {
-  const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
+it("saves a finding once in the project's corpus, or else in the directory of --keep", () => {
+  const { directory, cli, read, write } = project({ 'store.js': store({ isDurable: false }) });
   const files = ['store-linearizable.original', 'store-linearizable.yaml'];
+  expect(cli('run --hunt --keep kept --reporter json=report.json').stdout).toContain('corpus/store-linearizable.yaml');
+  expect(cli('merge report.json --hunt --keep kept').stdout).toContain('still fails');
+  expect(readdirSync(join(directory, 'corpus'))).toEqual(files);
+  expect(existsSync(join(directory, 'kept'))).toBe(false);
+
+  write('splitbrain.yaml', read('splitbrain.yaml').replace(', corpus: corpus', ''));
   expect(cli('run --hunt --keep kept').stdout).toContain('kept/store-linearizable.yaml');
-  expect(existsSync(join(directory, 'corpus'))).toBe(false);
-  cli('run --reporter json=report.json');
   expect(cli('merge report.json --hunt --keep kept').stderr).toContain('✖ FAILS  kept/store-linearizable.yaml');
   expect(readdirSync(join(directory, 'kept'))).toEqual(files);
-
-  renameSync(join(directory, 'kept'), join(directory, 'corpus'));
-  write('store.js', store({ isDurable: true }));
-  expect(cli('run --hunt --keep kept')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
 });
 
 /** A protocol without properties, in which the others lead once a node has restarted. Several leaders may be its design. */

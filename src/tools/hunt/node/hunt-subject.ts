@@ -48,7 +48,7 @@ const SHRINKING = { fraction: 0.3, leastMs: 3000 } as const;
 /** What the hunts of one command share. */
 export interface HuntPlan extends RerunPlan {
   readonly corpus: Corpus | null;
-  /** The directory of `--keep`, which receives the findings instead of the corpus. The caller reruns its files. */
+  /** The directory of `--keep`, which receives the findings if there is no corpus. The caller reruns its files. */
   readonly keep?: Corpus | null;
   /** The arguments of the command. */
   readonly targets: readonly string[];
@@ -268,7 +268,7 @@ export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOpti
       ...(name === '1' ? [] : ['--name', quoted(name)]),
       ...generatorFlagsOf(options),
     ].join(' '),
-    corpus: plan.keep ?? plan.corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
+    corpus: plan.corpus ?? plan.keep ?? (outputDir === null ? null : new Corpus(outputDir, null)),
     outputDir,
     signal: signal?.aborted ? undefined : signal,
     onWarning,
