@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ValueDigest } from '../../../src/core/runner/recording/value-digest.ts';
 import type { NodeId } from '../../../src/core/sim/message.ts';
-import { project } from './project.ts';
+import { builtInProject, project } from './project.ts';
 import { calmScenario, store } from './store.ts';
 
 /** A store whose reads return the value of an expression. Its events are those of the correct store. */
@@ -26,6 +26,19 @@ it('never calls a run with other values the same', () => {
   expect(cli('replay older.json').stdout).toMatch(
     /differs from the artifact.*another outcome.*\nThe artifact recorded/,
   );
+});
+
+it('never calls a run with another exception the same, unless the code has only moved', () => {
+  const { cli, write } = builtInProject({
+    'main.mjs': "throw new Error('first');",
+    'tests/a.yaml': '{ scenario: a, protocol: { main: ../main.mjs }, run: { for: 1s, seeds: 1 } }',
+  });
+  const replay = () => cli('replay splitbrain-failures/a-1.json').stdout;
+  expect(cli('run').code).toBe(1);
+  write('main.mjs', "// A comment moves the next line.\nthrow new Error('first');");
+  expect(replay()).toContain('This run matches the artifact: hash');
+  write('main.mjs', "throw new Error('second');");
+  expect(replay()).toMatch(/differs from the artifact.*another error message.*\nThe artifact recorded.*first/);
 });
 
 it('detects nondeterminism that affects only values', () => {

@@ -1,7 +1,10 @@
 import { printable } from '../../../core/base/text/display.ts';
 import { version } from '../../../core/base/version.ts';
 import type { RunResult } from '../../../core/runner/scenario-result.ts';
-import type { Artifact } from './artifact-document.ts';
+import { type Artifact, asStored } from './artifact.ts';
+
+/** A line of a stack trace. Its path depends on the installation, and its position on unrelated edits. */
+const FRAME = /\n\s+at .*/g;
 
 /** Reports whether this build reproduces the artifact's run, and if not, whether the seed still fails. */
 export function compareWithArtifact(artifact: Artifact, result: RunResult): string {
@@ -38,8 +41,17 @@ function differenceOf(
   // Only a run that did not pass has a digest.
   if (!hasSameViolation || (digest !== undefined && result.digest === undefined))
     return 'the same events have another outcome';
+  if (hasOtherError(violation, result)) return 'the same events end with another error message';
   if (digest === undefined || digest === result.digest) return null;
   return 'the events are the same, but clients saw other values or a crash kept other writes';
+}
+
+/** All exceptions share one property, and so do all failed assertions. Only their messages tell them apart. */
+function hasOtherError(recorded: Artifact['violation'], { violations }: RunResult): boolean {
+  if (recorded?.message === undefined) return false;
+  const errors = violations.filter(({ property, cause }) => property === recorded.property && cause !== undefined);
+  const textOf = ({ message }: { readonly message: string }) => asStored(message).replace(FRAME, '');
+  return errors.length > 0 && errors.every((error) => textOf(error) !== textOf(recorded));
 }
 
 function outcomeOf({ violation }: Artifact, violated: readonly string[]): string {

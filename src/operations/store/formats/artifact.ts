@@ -73,18 +73,21 @@ export async function writeArtifact(path: string, artifact: Artifact, scenario: 
   await writeFileAtomically(path, [`${JSON.stringify(document, storing, 2)}\n`]);
 }
 
+/** Returns data as an artifact stores it, without secrets or the home directory. */
+export function asStored<Data>(data: Data): Data {
+  return JSON.parse(withoutHome(withoutSecrets(JSON.stringify(data, storing), 'structured')));
+}
+
 /** Masks only what a replay can restore or does not read. */
 function withMasks(artifact: Artifact, scenario: Scenario): Artifact {
   const { source, changes, violation, native, drawnBy, faults } = artifact;
   const { sources, overrides, masked } = stored({ sources: [source], overrides: changes.overrides }, [scenario]);
-  const shown = <Data>(data: Data): Data =>
-    JSON.parse(withoutHome(withoutSecrets(JSON.stringify(data, storing), 'structured')));
   return {
     ...artifact,
     ...(native && { native: storedRecord(native) }),
-    ...(drawnBy !== undefined && { drawnBy: shown(drawnBy) }),
-    violation: violation && { ...violation, message: shown(violation.message) },
-    faults: shown(faults),
+    ...(drawnBy !== undefined && { drawnBy: asStored(drawnBy) }),
+    violation: violation && { ...violation, message: asStored(violation.message) },
+    faults: asStored(faults),
     changes: { ...changes, overrides },
     source: sources[0]!,
     ...(masked.length > 0 && { masked }),
