@@ -195,6 +195,15 @@ describe('a report of one scenario', () => {
     expect(report([passed, failed], 80)).not.toMatch(/seeds +cause/);
   });
 
+  it.each([
+    [['never'], 'reached retry-0'],
+    [['sometimes'], 'missed retry-0'],
+    [['never', 'sometimes'], 'failed 2 checks'],
+  ] as const)('says in the summary table how marks of the kinds %j have failed', (kinds, cause) => {
+    const expectations = kinds.map((kind, index) => expectation(kind, `retry-${index}`, { verdict: 'fail' }));
+    expect(report([passed, { ...passed, verdict: 'fail', expectations }], 80)).toContain(cause);
+  });
+
   it('distinguishes the variants of a file', () => {
     const variant = (name: string) => ({ ...passed, scenario: { ...passed.scenario, variant: name } });
     expect(report([variant('slow')], 100)).toContain('raft-leader-crash[slow]  raft on 5 nodes');
