@@ -68,6 +68,9 @@ it.each([
     const kept = 'old/watch-never-silence.yaml';
     expect(cli('run --keep old')).toMatchObject({ code: 1, stderr: expect.stringContaining(`✖ NEW    ${kept}`) });
     expect(read(kept).includes('pause: n2')).toBe(keepsFaults);
+    expect(read(kept)).toMatch(
+      keepsFaults ? /^# Saved from .*about: A run /s : /^# Shrunk from .*about: A shrunk run /s,
+    );
     expect(cli('run --keep old').stderr).toMatch(/✖ FAILS.*nothing new to keep/s);
 
     write('main.mjs', watcher(600, never)['main.mjs']);
@@ -101,7 +104,8 @@ it.each([
   const slower = expect.stringMatching(/UNCONFIRMED.*fails if its messages take 4 times as long/);
   expect(cli('run --keep old')).toMatchObject({ code: 0, stderr: slower });
   write('main.mjs', updates({ periodMs, dropsOld: true }));
-  expect(cli('run --keep old')).toMatchObject({ code: 0, stderr: expect.stringContaining('✔ GONE') });
+  const gone = expect.stringMatching(/✔ GONE.*faults more than 16 times as long were not tried/);
+  expect(cli('run --keep old')).toMatchObject({ code: 0, stderr: gone });
 });
 
 it('reports an outdated file as inconclusive, and runs the other files', () => {

@@ -63,6 +63,8 @@ export interface Shrunk {
   readonly narrowed?: Document | undefined;
   /** @internal The further safety properties that `after` checks and violates. */
   readonly alsoViolates?: readonly string[];
+  /** @internal Set if only the other checks and seeds were removed. */
+  readonly keepsScenario?: true;
   /** The number of runs that shrinking used. */
   readonly runs: number;
   /** Why the search ended. */

@@ -97,7 +97,7 @@ export const glossary: Readonly<Record<string, string>> = {
   baseline: 'A stored report with which `--baseline` compares the verdicts and metrics of new runs.',
   gate: 'The command that a CI job runs: the scenarios, the saved regressions and a hunt, with one exit code.',
   regression: 'A shrunk scenario that is kept as a test, or a metric that is worse than its baseline.',
-  gone: 'A saved regression is GONE if its bug would probably have shown in the seeds that now pass.',
+  gone: 'A saved regression is GONE if seeds that would probably have failed now pass. A much longer timeout can still hide its bug.',
   unconfirmed:
     'A saved regression is UNCONFIRMED if it passes, but its seeds might have missed the bug. The exit code is 0. Keep the file, and run a longer hunt to look for the bug again.',
 

@@ -49,12 +49,14 @@ export interface DescribeInput {
 }
 
 /** Returns the shrunk scenario with a new name. */
-export function shrunkDocument(name: string, { after: { document, violation }, end, stop }: Shrunk): Document {
+export function shrunkDocument(name: string, { after, end, stop, keepsScenario }: Shrunk): Document {
+  const { document, violation } = after;
   const { scenario: _name, about: _about, faults, ...rest } = document;
   const outcome = stop === undefined ? `that violates ${violation.property}` : `in which ${stop.property} stops`;
+  const shrunk = end === 'minimal' ? 'shrunk run' : 'partly shrunk run';
   return {
     scenario: shrunkName(name),
-    about: `A ${end === 'minimal' ? 'shrunk' : 'partly shrunk'} run ${outcome}.`,
+    about: `A ${keepsScenario ? 'run' : shrunk} ${outcome}.`,
     ...rest,
     ...(Array.isArray(faults) && faults.length > 0 ? { faults } : {}),
   };

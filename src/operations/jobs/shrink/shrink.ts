@@ -116,6 +116,7 @@ export class ShrinkSearch {
       end,
       ...dependence,
       ...(stop && { stop }),
+      ...(this.plan.keepsScenario && { keepsScenario: true }),
       ...(alsoViolates.length > 0 && { alsoViolates }),
     };
   }

@@ -285,7 +285,8 @@ async function sweep(sweeps: readonly SubjectSeeds[], plan: RerunPlan, maxFailur
 }
 
 export function attemptText({ summary, doubt }: Attempt): string {
-  return doubt === null ? summary : `${summary}; the bug may remain, because ${doubt}`;
+  if (doubt !== null) return `${summary}; the bug may remain, because ${doubt}`;
+  return `${summary}; faults more than ${STRETCH.factors.at(-1)} times as long were not tried`;
 }
 
 /** Returns the text that `splitbrain run --quiet` prints for each result. */
