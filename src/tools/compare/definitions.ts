@@ -1,7 +1,7 @@
 // Decides whether two releases measured a metric in the same way.
 
 import { faultNamed } from '../../core/faults/traits.ts';
-import { FAULT_TOLERANCE } from '../../core/metrics/availability/outage-metrics.ts';
+import { FAULT_TOLERANCE, UNAVAILABILITY } from '../../core/metrics/availability/outage-metrics.ts';
 import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../core/metrics/revisions.ts';
 import { mean } from '../../core/metrics/statistics/difference.ts';
 import { summaryIn } from '../../report/baseline/reported-run.ts';
@@ -24,12 +24,21 @@ export function agreementOn(metric: string, before: ReportedScenario, after: Rep
   return areClean && agreeOnCleanFault(metric, earlier, later) ? 'close' : 'different';
 }
 
-/** Whether `fault-tolerance` has moved in the same direction as its bound, which alone could have caused that. */
+/**
+ * Whether `fault-tolerance` has moved in the same direction as its bound, which alone could have caused that. If a bound
+ * is unknown, it may have caused any change that the downtime does not explain.
+ */
 export function followsItsBound(metric: string, before: ReportedScenario, after: ReportedScenario): boolean {
-  if (metric !== FAULT_TOLERANCE || before.toleratedOutageMs === undefined || after.toleratedOutageMs === undefined)
-    return false;
-  const meanIn = ({ runs }: ReportedScenario) => mean(runs.flatMap((run) => summaryIn(run, metric).mean ?? []));
-  return (after.toleratedOutageMs - before.toleratedOutageMs) * (meanIn(after) - meanIn(before)) > 0;
+  if (metric !== FAULT_TOLERANCE) return false;
+  const changeOf = (name: string) => meanIn(after, name) - meanIn(before, name);
+  const change = changeOf(FAULT_TOLERANCE);
+  if (before.toleratedOutageMs === undefined || after.toleratedOutageMs === undefined)
+    return change !== 0 && change * changeOf(UNAVAILABILITY) >= 0;
+  return (after.toleratedOutageMs - before.toleratedOutageMs) * change > 0;
+}
+
+function meanIn({ runs }: ReportedScenario, metric: string): number {
+  return mean(runs.flatMap((run) => summaryIn(run, metric).mean ?? []));
 }
 
 /** Whether the scenario and the user's code are unchanged, so that only the release of splitbrain differs. */

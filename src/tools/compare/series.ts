@@ -90,7 +90,7 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario, isSt
     else if (agreement === 'different')
       skip(name, 'the definitions differ', isUpgrade(before, after) ? null : NEW_BASELINE);
     // The downtime itself is still compared, as `unavailability`.
-    else if (followsItsBound(name, before, after)) skip(name, 'the limit of progress has changed', null);
+    else if (followsItsBound(name, before, after)) skip(name, 'the limit of progress may have changed', null);
     else if (hasVanished(sampled, after) && !isSteady(name)) unmeasured.push(name);
     else if (moreIsBetter === undefined)
       skip(name, 'neither report says whether higher or lower values are better', NEW_BASELINE);

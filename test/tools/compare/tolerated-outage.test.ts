@@ -31,11 +31,15 @@ const SLOW = '1..2s';
 it('reports no change of fault-tolerance that its limit has caused', async () => {
   const [fast, slow] = [await baselineOf(FAST, '2500ms'), await baselineOf(SLOW, '2500ms')];
   const unrecorded = { ...fast, toleratedOutageMs: undefined };
-  expect([outcomeOf(unrecorded, slow), outcomeOf(slow, unrecorded)]).toEqual(['better', 'regression']);
+  expect([outcomeOf(unrecorded, slow), outcomeOf(slow, unrecorded)]).toEqual([undefined, undefined]);
+  const sameLimit = { ...fast, toleratedOutageMs: slow.toleratedOutageMs };
+  expect([outcomeOf(sameLimit, slow), outcomeOf(slow, sameLimit)]).toEqual(['better', 'regression']);
   expect([outcomeOf(fast, slow), outcomeOf(slow, fast)]).toEqual([undefined, undefined]);
 });
 
 it.each([FAST, SLOW])('reports a longer outage under a timeout of %s', async (electionTimeout) => {
   const [short, long] = [await baselineOf(FAST, '500ms'), await baselineOf(electionTimeout, '6s')];
   expect([outcomeOf(short, long), outcomeOf(long, short)]).toEqual(['regression', 'better']);
+  const unrecorded = { ...short, toleratedOutageMs: undefined };
+  expect([outcomeOf(unrecorded, long), outcomeOf(long, unrecorded)]).toEqual(['regression', 'better']);
 });
