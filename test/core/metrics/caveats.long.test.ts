@@ -90,6 +90,16 @@ describe('rare requests', () => {
     expect(swept(text).caveat).toMatchObject({ severity: 'note', message: expect.stringContaining('too rarely') });
   });
 
+  it('are blamed on the writes if reads are frequent', () => {
+    const scenarioWith = (mix: string) => `protocol: raft\nclients: { count: 1, rate: 20/s, mix: ${mix} }
+run: { for: 12s }\nfaults: [{ at: 2s, crash: follower, for: 4s }]`;
+    const bound = 'recovery-time: { atMost: 1s }';
+    expect(swept(scenarioWith('{ read: 98, write: 2 }'), bound).caveat?.message).toMatch(
+      /wrote too rarely.*'clients.mix'/,
+    );
+    expect(swept(scenarioWith('{ read: 1, write: 1 }'), bound).caveat).toBeUndefined();
+  });
+
   it('are inconclusive if the late request meets an outage that would break a bound', () => {
     const text = `protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 10/s, phases: { mixed: 3s, idle: 3s } }
 run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`;

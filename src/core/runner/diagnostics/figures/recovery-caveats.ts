@@ -151,12 +151,12 @@ const CASES: readonly Case[] = [
     qualifies: [...RECOVERY_TIMES, UNAVAILABILITY, LONGEST_OUTAGE, CLIENT_OUTAGE],
     sentence: ({ lengthUs, partUs }) => {
       const whole = partUs === lengthUs ? '' : ` of the first ${span(lengthUs)}`;
-      return `The clients asked too rarely to measure downtime closely: for ${span(partUs!)}${whole} after the fault, nothing showed whether the service worked`;
+      return `The clients asked or wrote too rarely to measure downtime closely: for ${span(partUs!)}${whole} after the fault, nothing showed whether the service worked`;
     },
     isNotable: ({ evident }, { evidence }) =>
       evident > 0 && evident >= FREQUENT * evidence.samples.of(RECOVERY_TIME).count,
     countsIfUniversal: true,
-    remedy: "Raise 'clients.rate'",
+    remedy: "Raise 'clients.rate', or the fraction of writes in 'clients.mix'",
   },
 ];
 
