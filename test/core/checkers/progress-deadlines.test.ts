@@ -75,6 +75,15 @@ describe('the limit of progress', () => {
     expect(run.end()).toMatchObject({ message: 'no response since 0.100 s for c1 (write of x).' });
   });
 
+  it('names the responses around a late wait, and none that followed it', () => {
+    const run = new Clients().write(100).respond(900).write(950).begin();
+    expect(run.respond(300_000).write(400_000).respond(500_000).end(600_000)).toMatchObject({
+      message: expect.stringMatching(
+        /^no response since 0\.00\d+ s for c1 \(write of x\), until one arrived at 0\.300 s\.$/,
+      ),
+    });
+  });
+
   it('is missed by a response that is late by any time', () => {
     expect(reading().respond(2000).end()).toEqual(met(1000));
     expect(reading().respond(2001).end(2001)).toEqual(LATE);

@@ -63,11 +63,11 @@ export class Progress implements LivenessMonitor {
     if (request === undefined) return;
     this.inFlight.delete(process);
     const nowUs = this.world.now();
-    if (hasResponse) this.answeredUs[request.slot] = nowUs;
     for (const waits of this.windows.values()) {
-      if (hasResponse) waits.noteResponse(request, nowUs);
+      if (hasResponse) waits.noteResponse(request, nowUs, this.answeredUs[request.slot]);
       else waits.noteGivingUp(request, nowUs);
     }
+    if (hasResponse) this.answeredUs[request.slot] = nowUs;
   }
 
   onDrop(from: NodeId, to: NodeId, _message: Message, reason: DropReason): void {
@@ -140,13 +140,19 @@ export class Progress implements LivenessMonitor {
   private late({ servedBeforeCut }: Waits, late: readonly Wait[]): Late {
     const requests = late.map(({ request }) => request);
     const nodes = [...new Set(requests.map(({ client }) => client))];
-    const answers = requests.flatMap(({ slot }) => this.answeredUs[slot] ?? []);
+    const answers = late.flatMap((wait) => this.responseBefore(wait) ?? []);
+    const ends = late.flatMap(({ lateResponse }) => lateResponse?.atUs ?? []);
+    const until = ends.length === 0 ? '' : `, until one arrived at ${instant(Math.min(...ends))}`;
     const since = answers.length === 0 ? 'the start' : instant(Math.max(...answers));
     const clients = nodes.map((node) => this.describe(requests.find(({ client }) => client === node)!));
-    const message = `no response since ${since} for ${clients.join(', ')}${this.describeLeaders()}.`;
+    const message = `no response since ${since} for ${clients.join(', ')}${until}${this.describeLeaders()}.`;
     if (!nodes.every((node) => servedBeforeCut?.has(node))) return { kind: 'late', nodes, message };
     const doubt = "A later fault may be to blame. To see which one is, leave more time before it than 'within'";
     return { kind: 'late', nodes, message, doubt };
+  }
+
+  private responseBefore({ request, lateResponse }: Wait): Microseconds | undefined {
+    return lateResponse === undefined ? this.answeredUs[request.slot] : lateResponse.previousUs;
   }
 
   private gaveUp({ request, gaveUpUs }: Wait): Late {

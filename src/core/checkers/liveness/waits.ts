@@ -29,6 +29,8 @@ export interface Wait {
   hasAsked: boolean;
   /** Whether the client has given up on such a request, although the network has lost none of its messages. */
   hasAskedInVain: boolean;
+  /** If it has ended after the limit: the time of that response, and of the one before it in the same slot. */
+  lateResponse?: { readonly atUs: Microseconds; readonly previousUs: Microseconds | undefined };
 }
 
 export interface WaitRules {
@@ -93,11 +95,11 @@ export class Waits {
     return this.open.values().find(isAbandoned);
   }
 
-  noteResponse({ slot, client }: Request, nowUs: Microseconds): void {
+  noteResponse({ slot, client }: Request, nowUs: Microseconds, previousUs: Microseconds | undefined): void {
     const wait = this.open.get(slot);
     if (wait === undefined) return;
     const waitedUs = this.waitedUs(wait, nowUs);
-    if (waitedUs > this.limitUs) this.overrun.push(wait);
+    if (waitedUs > this.limitUs) this.overrun.push({ ...wait, lateResponse: { atUs: nowUs, previousUs } });
     this.close(wait, nowUs);
     if (wait.request.kind !== 'waived' || waitedUs <= this.limitUs)
       this.slowestUs = Math.max(this.slowestUs ?? 0, waitedUs);
