@@ -141,6 +141,8 @@ export interface UndecidedCheck extends IdleCheck {
   /** The row in docs/reference/diagnostics.md. Default: `undecided`. */
   readonly kind?: FactKind | undefined;
   readonly isVacuous?: true;
+  /** How long a late recovery took. */
+  readonly tookUs?: number;
 }
 
 /** Something that a seed has shown about a check. `kind` names its row in docs/reference/diagnostics.md. */

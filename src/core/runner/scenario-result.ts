@@ -53,7 +53,7 @@ export interface ScenarioResult {
   readonly runs: Iterable<RunResult>;
   /** The paths of the fault entries that fired in no seed. */
   readonly neverFired: readonly string[];
-  /** The result of `find`. The other fields then describe the sweep of the value that it found. */
+  /** The result of `find`. The other fields then describe the sweep of the value that it found, or of one that failed. */
   readonly threshold?: Threshold;
   /** Aggregates over all runs. */
   readonly evidence: Evidence;

@@ -382,7 +382,7 @@ const scope = {
     code: 'protocol',
   },
   'search-answer': {
-    says: ['that passes is', 'that were tried passes'],
+    says: ['that passes is', 'that were tried passes', 'the search has no answer'],
     when: 'A search with `find` has confirmed a value, or has found none that passes.',
     severity: 'note',
     isDetail: true,

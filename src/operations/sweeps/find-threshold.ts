@@ -5,7 +5,14 @@ import type { ScenarioResult } from '../../core/runner/scenario-result.ts';
 import { Sweep } from '../../core/runner/sweep/sweep.ts';
 import { nextValue } from '../../core/runner/threshold/search.ts';
 import type { Threshold } from '../../core/runner/threshold/threshold.ts';
-import { shownTrial, type Trial, thresholdOf, trialOf } from '../../core/runner/threshold/trials.ts';
+import {
+  shownTrial,
+  strayViolation,
+  type Trial,
+  thresholdOf,
+  trialOf,
+  violatedThreshold,
+} from '../../core/runner/threshold/trials.ts';
 import { settingText } from '../../core/scenario/fields/search-range.ts';
 import type { Scenario, SeedRange } from '../../core/scenario/scenario.ts';
 import { countSeeds } from '../../core/scenario/sections/seeds.ts';
@@ -41,7 +48,8 @@ export function refuseWithFind(scenarios: readonly Scenario[], flags: Readonly<R
 
 /**
  * Searches until a value also passes with new seeds, or none is left. Seeds that refute an answer join those of the
- * search, so that each further answer is less likely to be refuted.
+ * search, so that each further answer is less likely to be refuted. A safety violation or an exception ends the search,
+ * and its sweep is reported, unless it is the limit that the scenario searches for.
  */
 export async function findThreshold(
   written: SubjectSeeds,
@@ -54,16 +62,26 @@ export async function findThreshold(
   const trials = new Map<number, Trial & SubjectSeeds>();
   // A result holds all its runs, so only the one that the report would show is kept.
   let known: ScenarioResult | undefined;
-  const finish = ({ subject, seeds }: SubjectSeeds, confirmedBy: Threshold['confirmedBy'] = null): Searched => {
-    const threshold = thresholdOf(find, [...trials.values()], confirmedBy);
+  const searched = ({ subject, seeds }: SubjectSeeds, threshold: Threshold): Searched => {
     return { subject, seeds, threshold, ...(known?.scenario === subject.scenario && { known }) };
+  };
+  const interrupted = () => unfinished(searched(written, thresholdOf(find, [...trials.values()], null)));
+  const violatedBy = (trial: Trial & SubjectSeeds) =>
+    searched(trial, violatedThreshold(find, [...trials.values()], trial));
+  const finish = (shown: SubjectSeeds, confirmedBy: Threshold['confirmedBy'] = null): Searched => {
+    const stray = strayViolation(find, [...trials.values()]);
+    return stray === undefined
+      ? searched(shown, thresholdOf(find, [...trials.values()], confirmedBy))
+      : violatedBy(stray);
   };
   const attempt = async (value: number, seeds: SeedSelection) => {
     const sweep = { subject: await subjectWith(written.subject, settingText(value, find.range), options), seeds };
     const result = await run(sweep, `${labelOf(scenario)}: ${find.path} = ${settingText(value, find.range)}`);
     if (result === null) return null;
-    const trial = { ...trialOf(find, value, result), ...sweep };
-    if (shownTrial(find, new Map(trials).set(value, trial).values()) === trial) known = result;
+    const trial = { ...trialOf(find, value, result, flagsOf(sweep, written)), ...sweep };
+    // The latest sweep of a value replaces the earlier one, so that the table has the figure that the report shows.
+    trials.set(value, trial);
+    if (endsSearch(trial) || shownTrial(find, trials.values()) === trial) known = result;
     return trial;
   };
   let { seeds } = written;
@@ -73,19 +91,32 @@ export async function findThreshold(
     const value = lacksSeeds ? best.value : nextValue(find, trials.values());
     if (value !== null) {
       const trial = await attempt(value, seeds);
-      if (trial === null) return unfinished(finish(written));
-      trials.set(value, trial);
+      if (trial === null) return interrupted();
+      if (endsSearch(trial)) return violatedBy(trial);
       continue;
     }
     if (!best!.passes) return finish(best!);
     const unused = unusedSeeds(seeds, countSeeds(written.seeds.ranges));
     const confirmation = await attempt(best!.value, { ranges: [unused], partial: false });
-    if (confirmation === null) return unfinished(finish(written));
-    // The report describes this sweep, so the table of values must have its figure too.
-    trials.set(confirmation.value, confirmation);
+    if (confirmation === null) return interrupted();
+    if (endsSearch(confirmation)) return violatedBy(confirmation);
     if (confirmation.passes) return finish(confirmation, unused);
     seeds = { ranges: [...seeds.ranges, unused], partial: false };
   }
+}
+
+function endsSearch({ violation }: Trial): boolean {
+  return violation !== undefined && !violation.isSought;
+}
+
+/** Returns the flags for everything in which a sweep differs from the written one. */
+function flagsOf({ subject, seeds }: SubjectSeeds, written: SubjectSeeds): string {
+  const added = subject.changes.overrides.slice(written.subject.changes.overrides.length);
+  const ranges = seeds.ranges.map(({ first, last }) => `${first}..${last}`);
+  return [
+    ...added.map(({ path, value }) => `--set ${path}=${value}`),
+    ...(seeds === written.seeds ? [] : [`--seeds ${ranges.join(',')}`]),
+  ].join(' ');
 }
 
 export const NO_SEEDS: SeedSelection = { ranges: [], partial: true };

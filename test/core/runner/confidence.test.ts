@@ -118,7 +118,7 @@ describe('a bound with confidence', () => {
 
   it('keeps a value of a search from passing', () => {
     const { find } = scenarioWith(BOUND, 'find: { smallest: nodes, in: 3..5 }\n');
-    const trial = trialOf(find!, 3, swept(BOUND, seedsOf(20, took(300))).result);
+    const trial = trialOf(find!, 3, swept(BOUND, seedsOf(20, took(300))).result, '');
     expect(trial).toMatchObject({ passes: false, verdict: 'inconclusive', cause: 'election-time.p95' });
     expect(trial.reason).toMatch(/; about 59 seeds would decide$/);
   });

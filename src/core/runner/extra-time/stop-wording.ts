@@ -3,6 +3,7 @@
 import { instant, span } from '../../base/text/quantities.ts';
 import { asDuration } from '../../base/text/written-durations.ts';
 import { beyondTolerance, notChecked } from '../../checkers/liveness/not-checked.ts';
+import { progress } from '../../checkers/liveness/progress.ts';
 import { findLiveness } from '../../checkers/liveness/registry.ts';
 import { losesAtRandom } from '../../scenario/loses-messages.ts';
 import type { EventuallyExpectation, MayStop } from '../../scenario/scenario.ts';
@@ -67,16 +68,18 @@ export function slowRecovery(
   { property, after, withinUs: limitUs }: EventuallyExpectation,
   stall: string,
   tookUs: Microseconds,
-): string {
+): { readonly message: string; readonly tookUs: Microseconds } {
   const { value = true } = findLiveness(property, scenario.protocol)!;
   const withinUs = SECOND_US * Math.ceil((LIMIT_MARGIN * tookUs) / SECOND_US);
   const entry = `{ ${property}: ${value}, within: ${asDuration(withinUs)}, after: ${afterText(after)} }`;
   const needsSettle = !scenario.run.hasDefaultSettle && scenario.run.settleUs < withinUs;
-  return (
-    `${stall} It recovered within ${span(tookUs, [{ atMost: limitUs / 1000 }])}, and the default limit is only an estimate. ` +
+  // A client's wait may begin later than the window.
+  const took = property === progress.name ? 'The longest wait was' : 'It recovered within';
+  const message =
+    `${stall} ${took} ${span(tookUs, [{ atMost: limitUs / 1000 }])}, and the default limit is only an estimate. ` +
     `If that is fast enough, list this in 'expect.eventually'${needsSettle ? ", and remove 'run.settle'" : ''}: ${entry}. ` +
-    'A shorter limit makes it a failure'
-  );
+    'A shorter limit makes it a failure';
+  return { message, tookUs };
 }
 
 /** Returns the note for a stop that is allowed, and null for any other. */

@@ -11,6 +11,8 @@ export interface SeedFact extends Omit<RunFact, 'kind'> {
   readonly kind: FactKind;
   /** The check is undecided only because too few operations succeeded. */
   readonly isVacuous?: true;
+  /** How long a late recovery took. */
+  readonly tookUs?: number;
   /** The message without its remedy, if that remedy is a longer run. */
   readonly finding?: string;
 }
@@ -47,11 +49,12 @@ export function published(all: readonly SeedFact[]): Published {
   const warnings: string[] = [];
   const facts: RunFact[] = [];
   for (const fact of all) {
-    const { kind, subject = 'property', property, isVacuous } = fact;
+    const { kind, subject = 'property', property, isVacuous, tookUs } = fact;
+    const details = { ...(isVacuous && { isVacuous }), ...(tookUs !== undefined && { tookUs }) };
     // A fact may quote a program's exception or log.
     const why = withoutOwnWords(fact.message);
     if (kind === 'idle-in-seed') idle.push({ subject, property, why });
-    else if (isUndecided(fact)) inconclusive.push({ kind, subject, property, why, ...(isVacuous && { isVacuous }) });
+    else if (isUndecided(fact)) inconclusive.push({ kind, subject, property, why, ...details });
     else if (isCodeWarning(fact)) warnings.push(why);
     else facts.push({ ...fact, message: why } as RunFact);
   }

@@ -7,9 +7,11 @@ const QUALIFYING = ['violated-when-shifted', 'undeclared-stop', 'may-stop'] as c
 
 type FactName = Pick<SeedFact, 'kind' | 'subject' | 'property'>;
 
-/** The seeds that have a fact, and the first seed's message. */
+/** The seeds that have a fact, and the message of the first one, or of the slowest late recovery. */
 export interface FactTally extends SeedTally, FactName {
   readonly why: string;
+  /** @internal */
+  readonly tookUs?: number | undefined;
   /** @internal */
   readonly symptom?: SeedFact['symptom'];
   /** @internal */
@@ -33,12 +35,18 @@ export class FactTotals {
     this.warnings = withWarnings(this.warnings, warnings);
   }
 
-  /** A tally may say that a property recovered late only if that is all that kept it from passing, in every seed. */
+  /**
+   * A tally may say that a property recovered late only if that is all that kept it from passing, in every seed. It then
+   * quotes the slowest seed, because only the limit that this seed suggests accepts them all.
+   */
   private tallyOf(fact: SeedFact, seed: number): FactTally {
     const tally = this.tallies.getOrInsertComputed(keyOf(fact), () => emptyTallyOf(fact));
-    if (tally.kind !== 'slow-recovery' || fact.kind === tally.kind) return tally;
-    const why = tally.seeds === 0 ? fact.message : `in seed ${seed}, ${fact.message}`;
-    return Object.assign(tally, { kind: fact.kind, why });
+    if (tally.kind !== 'slow-recovery') return tally;
+    const { kind, message, tookUs = 0 } = fact;
+    const isLate = kind === tally.kind;
+    if (isLate && tookUs <= (tally.tookUs ?? 0)) return tally;
+    const why = tally.seeds === 0 ? message : `in ${isLate ? 'the slowest, ' : ''}seed ${seed}, ${message}`;
+    return Object.assign(tally, { kind, why, tookUs });
   }
 
   /** @internal */
@@ -70,8 +78,8 @@ export function byName(tallies: readonly FactTally[]): Map<string, FactTally> {
   return new Map(tallies.map((tally) => [tally.property, tally]));
 }
 
-function emptyTallyOf({ kind, subject, property, symptom, hasTooManyKeys, message }: SeedFact): FactTally {
-  return Object.assign(new SeedTally(), { kind, subject, property, symptom, hasTooManyKeys, why: message });
+function emptyTallyOf({ kind, subject, property, symptom, hasTooManyKeys, tookUs, message }: SeedFact): FactTally {
+  return Object.assign(new SeedTally(), { kind, subject, property, symptom, hasTooManyKeys, tookUs, why: message });
 }
 
 /** A check has one count of undecided seeds, whatever their reasons are. */

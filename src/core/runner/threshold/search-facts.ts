@@ -4,6 +4,7 @@ import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../facts/fac
 import type { ScenarioResult } from '../scenario-result.ts';
 import { seedCount } from '../sweep/wording.ts';
 import { CUT_SHORT, isUnfinished, type Threshold, UNTESTED } from './threshold.ts';
+import { hasCriterion } from './violations.ts';
 
 /** Adds the result of a search to the sweep of its answer. Its facts reach every kind of report. */
 export function withThreshold(
@@ -22,7 +23,11 @@ export function withThreshold(
 
 /** The first fact is the answer, or says why there is none. */
 function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
-  const { goal, path, firstPassing, confirmedBy, decidedBy, isMonotonic, tried } = threshold;
+  const { goal, path, firstPassing, confirmedBy, decidedBy, isMonotonic, tried, violatedAt } = threshold;
+  if (violatedAt !== undefined) {
+    const message = `the search has no answer, because the check of ${decidedBy} fails with ${path} = ${violatedAt}`;
+    return [{ kind: 'search-answer', message }];
+  }
   if (isUnfinished(threshold)) {
     const message = `the search for the ${goal} ${path} did not finish`;
     return [{ kind: 'seeds-not-run', message, remedy: 'Give it more time, or narrow its range' }];
@@ -52,11 +57,4 @@ function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
     facts.push({ kind: 'probable-mistake', message, remedy: "Add a bound to 'expect.metrics'" });
   }
   return facts;
-}
-
-/** Whether the user has said what a value must achieve. */
-function hasCriterion({ expect }: Scenario): boolean {
-  const checks = [...expect.always, ...expect.eventually, ...expect.never, ...expect.sometimes, ...expect.violated];
-  const hasBound = expect.metrics.some(({ atMost, atLeast }) => atMost !== null || atLeast !== null);
-  return hasBound || checks.some(({ position }) => position !== null);
 }

@@ -11,6 +11,8 @@ export type Threshold = {
   readonly lastFailing: string | null;
   /** The expectation that this neighbour does not meet. It is null if the search did not finish. */
   readonly decidedBy: string | null;
+  /** The value whose safety violation or exception leaves the search without an answer. `decidedBy` then names it. */
+  readonly violatedAt?: string | undefined;
   /** False if a value beyond `firstPassing` fails. */
   readonly isMonotonic: boolean;
   /** The seeds that confirmed the answer, none of which the search had used. */
@@ -28,6 +30,8 @@ export type Threshold = {
     readonly lowerLimit?: number | undefined;
     /** Why the value is inconclusive, or fails only in a rerun, in one sentence. */
     readonly reason?: string | undefined;
+    /** The flags that make the same command run only this value's sweep. Earlier releases did not record them. */
+    readonly flags?: string | undefined;
   }[];
 };
 

@@ -13,16 +13,23 @@ import type { ScenarioResult } from '../scenario-result.ts';
 import { seedCount } from '../sweep/wording.ts';
 import { inOrder, type Tried } from './search.ts';
 import { CUT_SHORT, type Threshold, UNTESTED } from './threshold.ts';
+import { type TrialViolation, violationIn } from './violations.ts';
 
 const FAILING_SEEDS = 'failing seeds';
 const SENTENCE_END = /\.(?:\s|$)|\n/;
 
 /** What the sweep of one value has shown. */
-export interface Trial extends Tried {
+interface Outcome extends Tried {
   readonly verdict: Verdict;
   readonly reason?: string | undefined;
   /** By the name of the expectation. */
   readonly figures: ReadonlyMap<string, Figure>;
+}
+
+export interface Trial extends Outcome {
+  readonly violation: TrialViolation | undefined;
+  /** As in `Threshold`. */
+  readonly flags: string;
 }
 
 interface Figure {
@@ -32,7 +39,11 @@ interface Figure {
   readonly least?: number;
 }
 
-export function trialOf(find: Find, value: number, result: ScenarioResult): Trial {
+export function trialOf(find: Find, value: number, result: ScenarioResult, flags: string): Trial {
+  return { ...outcomeOf(find, value, result), violation: violationIn(result), flags };
+}
+
+function outcomeOf(find: Find, value: number, result: ScenarioResult): Outcome {
   const { verdict, scenario, evidence, metrics, seeds } = result;
   const figures = new Map<string, Figure>();
   // A seed that only reaches a mark in `never` is not among the failed ones. The largest count is a lower limit.
@@ -110,6 +121,23 @@ export function shownTrial<Each extends Trial>(find: Find, trials: Iterable<Each
   return best ?? tried.findLast(({ verdict }) => verdict === 'fail') ?? tried.at(-1);
 }
 
+/**
+ * Returns a trial whose violation is not the limit that a finished search has found. The limit is the failure that is
+ * nearest to the answer. If it has a violation, those of the values beyond it are expected too.
+ */
+export function strayViolation<Each extends Trial>(find: Find, trials: readonly Each[]): Each | undefined {
+  const tried = inOrder(find, trials);
+  const end = tried.indexOf(shownTrial(find, tried)!) + 1;
+  const limit = tried.slice(0, end).findLast(({ verdict }) => verdict === 'fail');
+  return tried.slice(limit?.violation === undefined ? 0 : end).find(({ violation }) => violation !== undefined);
+}
+
+/** The result of a search that a violation has left without an answer. */
+export function violatedThreshold(find: Find, trials: readonly Trial[], { value, violation }: Trial): Threshold {
+  const decidedBy = displayLabel(violation!.property);
+  return { ...thresholdOf(find, trials, null), decidedBy, violatedAt: settingText(value, find.range) };
+}
+
 export function thresholdOf(find: Find, trials: readonly Trial[], confirmedBy: Threshold['confirmedBy']): Threshold {
   const tried = inOrder(find, trials);
   const position = confirmedBy === null ? -1 : tried.findIndex(({ passes }) => passes);
@@ -132,8 +160,8 @@ export function thresholdOf(find: Find, trials: readonly Trial[], confirmedBy: T
       .toSorted((a, b) => a.value - b.value)
       .map((trial) => {
         const { value: figure, least } = trial.figures.get(name) ?? {};
-        const { verdict, cause, reason } = trial;
-        const shown = { value: textOf(trial)!, verdict, cause, ...(reason !== undefined && { reason }) };
+        const { verdict, cause, reason, flags } = trial;
+        const shown = { value: textOf(trial)!, verdict, cause, flags, ...(reason !== undefined && { reason }) };
         const limit = Number.isFinite(least) && { lowerLimit: least };
         if (figure === Number.POSITIVE_INFINITY) return { ...shown, figure: null, isCensored: true, ...limit };
         return { ...shown, figure: Number.isFinite(figure) ? figure! : null };

@@ -152,10 +152,14 @@ const subject = v.optional(v.picklist(SUBJECTS));
 
 const idleCheck = v.object({ subject, property: text, why: text });
 
-const undecidedCheck = v.object({
-  kind: v.optional(v.picklist(Object.keys(table) as FactKind[])),
-  ...idleCheck.entries,
-});
+const undecidedCheck = v.pipe(
+  v.object({
+    kind: v.optional(v.picklist(Object.keys(table) as FactKind[])),
+    ...idleCheck.entries,
+    tookMs: v.optional(time),
+  }),
+  v.transform(({ tookMs, ...rest }) => ({ ...rest, ...(tookMs !== undefined && { tookUs: tookMs }) })),
+);
 
 const fact = v.object({
   kind: v.picklist(Object.keys(table) as RemarkKind[]),
@@ -311,6 +315,7 @@ const threshold = v.object({
   firstPassing: v.nullable(text),
   lastFailing: v.nullable(text),
   decidedBy: v.nullable(text),
+  violatedAt: v.optional(text),
   isMonotonic: v.boolean(),
   confirmedBy: v.nullable(v.object({ first: count, last: count })),
   plotted: v.object({ name: text, unit: v.picklist(['ms', 'share', 'count', '1/s']) }),
@@ -323,6 +328,7 @@ const threshold = v.object({
       isCensored: v.optional(v.boolean()),
       lowerLimit: v.optional(finite),
       reason: v.optional(text),
+      flags: v.optional(text),
     }),
   ),
 });

@@ -255,7 +255,7 @@ it('the limit that a late recovery suggests makes the scenario pass, and a short
   const text = own('nodes: 3\nclients: { count: 1, rate: 10/s }\nrun: { for: 2s }\n');
   const { verdict, remarks } = sweepOf(text, slow);
   expect(verdict).toBe('inconclusive');
-  const [, entry] = /progress recovered late.* within 7\.\d+ s.*: (\{.*\})/.exec(remarks)!;
+  const [, entry] = /progress recovered late.* wait was 7\.\d+ s.*: (\{.*\})/.exec(remarks)!;
   const listing = (each: string) => sweepOf(`${text}expect: { eventually: [${each}] }`, slow).verdict;
   expect(listing(entry!)).toBe('pass');
   expect(listing(entry!.replace(/\d+s/, '5s'))).toBe('fail');

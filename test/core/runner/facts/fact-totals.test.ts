@@ -16,3 +16,15 @@ it.each([
     totals.seedFacts.add({ seed: index + 1, inconclusive } as unknown as RunResult);
   expect(totals.undecided.get('progress')).toMatchObject({ ...expected, seeds: 2, first: 1 });
 });
+
+it.each([
+  [[9, 3, 9], 'it took 9'],
+  [[3, 9, 5], 'in the slowest, seed 2, it took 9'],
+])('late recoveries of %j are described by the slowest one', (times, why) => {
+  const totals = new CheckTotals(undefined);
+  for (const [index, tookUs] of times.entries()) {
+    const inconclusive = [{ ...LATE, tookUs, why: `it took ${tookUs}` }];
+    totals.seedFacts.add({ seed: index + 1, inconclusive } as unknown as RunResult);
+  }
+  expect(totals.undecided.get('progress')).toMatchObject({ kind: 'slow-recovery', why, seeds: 3, first: 1 });
+});

@@ -78,8 +78,8 @@ export function answerMiss(
   // No limit can allow for every lost message, so this one counts from the end of the random loss.
   const lossUs = losesAtRandom(run.scenario) && !obligation.isExpected ? run.endUs - overdue.window!.fromUs : 0;
   if (tookUs > entry.withinUs + lossUs) {
-    const message = obligation.isExpected ? miss : slowRecovery(run, entry, miss, tookUs);
-    return { overdue, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } };
+    const report = obligation.isExpected ? { message: miss } : slowRecovery(run, entry, miss, tookUs);
+    return { overdue, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report };
   }
   const evidence = [{ kind: 'recovered', tookUs } as const];
   // A wait leaves out the time that lost messages have cost, so it may have ended later than it suggests.

@@ -76,10 +76,10 @@ function timeRetries(run: ExtraTime, obligation: Obligation): (slow: readonly Op
     if (slow.length === 0) return [];
     const tookUs = check === undefined ? 0 : (check.monitor as Progress).waitsIn(window.id).slowestUs;
     const isLate = tookUs > limitUs && run.ledger.overdue.length === 0;
-    const message = isLate
+    const report = isLate
       ? slowRecovery(run, check!.entry, `${namesOf(slow)} got no response when the run had ended.`, tookUs)
-      : `the run was ${continuedUntil(run)}, because ${namesOf(slow)} had not succeeded again by its end`;
-    return [{ obligation, evidence: [{ kind: 'recovered', isLate }], report: { message } }];
+      : { message: `the run was ${continuedUntil(run)}, because ${namesOf(slow)} had not succeeded again by its end` };
+    return [{ obligation, evidence: [{ kind: 'recovered', isLate }], report }];
   };
 }
 

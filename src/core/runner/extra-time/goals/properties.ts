@@ -52,8 +52,8 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
 
   const tookUs = simulation.now() - scenario.run.forUs;
   if (hasDefaultLimit(entry) && simulation.now() - fromUs > lateAfterUs) {
-    const message = slowRecovery(run, entry, 'it did not hold when the run ended.', tookUs);
-    return [{ obligation, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } }];
+    const report = slowRecovery(run, entry, 'it did not hold when the run ended.', tookUs);
+    return [{ obligation, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report }];
   }
   if (property === eventualStrongAccuracy) yield* warnOfLateMistake(run, check);
   if (pursuit.isSlow && property === oneLeader) {

@@ -39,12 +39,12 @@ export const crashIsNoticed: Goal = {
     }
     const tookUs = run.observers.liveness.extra.reachedAt(check, crashUs) - crashUs;
     if (!hasDefaultLimit(entry) || tookUs <= entry.withinUs) return [];
-    const message = slowRecovery(
+    const report = slowRecovery(
       run,
       { ...entry, after: { kind: 'fault', verb: crash.verb, edge: 'start' } },
       missed,
       tookUs,
     );
-    return [{ obligation, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } }];
+    return [{ obligation, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report }];
   },
 };
