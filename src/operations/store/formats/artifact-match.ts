@@ -1,4 +1,5 @@
 import { printable } from '../../../core/base/text/display.ts';
+import { isSameIfUnmasked } from '../../../core/base/text/secrets.ts';
 import { version } from '../../../core/base/version.ts';
 import type { RunResult } from '../../../core/runner/scenario-result.ts';
 import { type Artifact, asStored } from './artifact.ts';
@@ -51,7 +52,7 @@ function hasOtherError(recorded: Artifact['violation'], { violations }: RunResul
   if (recorded?.message === undefined) return false;
   const errors = violations.filter(({ property, cause }) => property === recorded.property && cause !== undefined);
   const textOf = ({ message }: { readonly message: string }) => asStored(message).replace(FRAME, '');
-  return errors.length > 0 && errors.every((error) => textOf(error) !== textOf(recorded));
+  return errors.length > 0 && errors.every((error) => !isSameIfUnmasked(textOf(error), textOf(recorded)));
 }
 
 function outcomeOf({ violation }: Artifact, violated: readonly string[]): string {
