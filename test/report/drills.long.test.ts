@@ -108,6 +108,15 @@ describe('the single points of failure', () => {
     expect(stdout).toContain(summary);
   });
 
+  it.each(['3/s', '30/m', '10/m'])(
+    'do not include a link that cuts off one of two clients, at a rate of %s',
+    (rate) => {
+      const regions = 'regions: { a: [n1, n2, c1], b: [n3, c2] }\nnetwork: { between: 30ms }';
+      const text = `protocol: raft\nnodes: 3\n${regions}\nclients: { count: 2, rate: ${rate} }\nrun: { seeds: 6 }`;
+      expect(drilled(`${text}\ndrills: link`).outcomes['link-a-b']).toContain('served only a part');
+    },
+  );
+
   it('are not ruled out if nothing measures the service', () => {
     const { stdout } = drilled('protocol: multi-primary\nclients: 0\nrun: { seeds: 1 }\ndrills: crash');
     expect(stdout).toContain('has no service that could be measured');
