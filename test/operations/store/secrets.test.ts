@@ -59,7 +59,12 @@ describe('a secret', () => {
     ...['BUCKET=shop-daily-invoices', 'ZONE=us-gov-west-1', 'HOST=shop-daily-invoice-store.example.com'],
     ...['QUEUE=orders-dead-letter', 'PGHOST=db.example.com', 'POSTGRES_DB=shop_test2', 'ISOLATION=SERIALIZABLE'],
     ...['SORT_KEY=created_at', 'ADDRESSES=alpha.local,beta.local', 'UPSTREAM=http://orders-api:8080', 'OUT=../my-logs'],
-    ...['DB_USER=order_service', 'TZ=Europe/London', 'KAFKA_GROUP_ID=billing-consumers'],
+    ...[
+      'DB_USER=order_service',
+      'TZ=Europe/London',
+      'KAFKA_GROUP_ID=billing-consumers',
+      'CDN=https://img.shop.example.com/a.png',
+    ],
     ...['BROKERS=kafka1:9092,kafka2:9092', 'MAX_TOKENS=100', 'TOKEN_TTL=86400000', 'REQUIRE_PASSWORD=false'],
     ...[
       'COOKIE_DOMAIN=example.com',
@@ -150,6 +155,7 @@ describe('a secret', () => {
     ["host=db password='FAKE quoted' user=shopkeeper", 'FAKE quoted'],
     ['postgres://db/shop?password=FAKE+space', 'FAKE space'],
     ['jdbc:sqlserver://db:1433;user=sa;password={FAKE;braces}', 'FAKE;braces'],
+    ['https://vault/open?passphrase=rusty-anchor', 'rusty-anchor'],
     ['app:FAKEmysql@tcp(db:3306)/shop', 'FAKEmysql'],
     ['jdbc:oracle:thin:scott/FAKEoracle@db:1521/shop', 'FAKEoracle'],
     ['AccountName=shopkeeper;AccountKey=FAKEaccount==;EndpointSuffix=a', 'FAKEaccount=='],
@@ -173,6 +179,9 @@ describe('a secret', () => {
     ['x-team=FAKE5abc/def,region=north', 'FAKE5abc/def'],
     ['Instrumentation=fa4e04e0-4f89-11d3-9a0c-0305e82c3301;Live=https://in/', 'fa4e04e0-4f89-11d3-9a0c-0305e82c3301'],
     ['https://files/s/fuzzy-lemur-paints-boats', 'fuzzy-lemur-paints-boats'],
+    ['https://files/share/eager-finch-saddle-moss.json', 'eager-finch-saddle-moss'],
+    ['https://files/share/fuzzy.lemur.candle.brook', 'fuzzy.lemur.candle.brook'],
+    ['https://jolly-viper-basket-dune.example.com/hook', 'jolly-viper-basket-dune'],
     ['Bearer FAKE7bearer', 'FAKE7bearer'],
   ])('includes the part of %s that may be a key', (url, key) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `LINK=${url}`), []);

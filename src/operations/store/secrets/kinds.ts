@@ -1,6 +1,6 @@
 // Decides from a variable's name and value whether it is a credential, may be one, or is plainly none.
 import { isDistinctive, type Secret } from '../../../core/base/text/secrets.ts';
-import { PASSPHRASE, passwordsIn, withParts } from './parts.ts';
+import { passwordsIn, withParts } from './parts.ts';
 
 /** The end of a name such as `DB_PASSWORD`, `PGPASSWORD`, `apiKey`, `STRIPE_SK` or `TOKEN_2`, after `wordsOf`. */
 const CREDENTIAL = new RegExp(
@@ -45,6 +45,8 @@ const PORT = /:\d{1,5}(?=$|[/,?])/g;
 /** A word, a version, a small number, or an abbreviation such as `k8s`. */
 const WORD = /^(([A-Z]?[a-z]{1,15}){1,3}\d{0,4}|[a-z]\d\d?[a-z]|\d{0,5})$/;
 const CONSTANT = /^[A-Z]{1,15}(_[A-Z]{1,15})*$/;
+/** Four words or more, without the dots or slashes of a host or a path. */
+const PASSPHRASE = /^[a-z\d]+([-_][a-z]+\d*){3,}$/i;
 const ONE_WORD = /^([A-Z]?[a-z]{1,15}|[A-Z]{1,15})$/;
 const PATH = /^(~|\.{0,2})\//;
 /** Random letters have such a run, or such a change of case, and words hardly ever do. */

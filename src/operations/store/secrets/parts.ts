@@ -2,7 +2,7 @@
 import { unescape as percentDecoded } from 'node:querystring';
 import type { Secret } from '../../../core/base/text/secrets.ts';
 
-const PASSWORD_NAME = String.raw`[\w-]*(?:password|passwd|(?<![a-z])pass|pwd|secret|token|(?:api|account|access|secret|private)[_-]?key)`;
+const PASSWORD_NAME = String.raw`[\w-]*(?:pass(?:word|wd|phrase|code)|(?<![a-z])pass|pwd|secret|token|(?:api|account|access|secret|private)[_-]?key)`;
 /** A parameter such as `require_token=false` is a setting. */
 const NO_FLAG = '(?!(?:true|false|0|1)(?:[&#;, ]|$))';
 
@@ -33,8 +33,8 @@ const PATH = /^[/.~]/;
 const NAME_OF_KEYS = /(auth|keys|tokens|secrets|passwords|credentials)$/i;
 /** A URL without a password may have a token in place of its user. */
 const ONLY_USER = /(?<=:\/\/)[^:/?@]+(?=@)/g;
-/** Four words or more, without the dots or slashes of a host or a path. */
-export const PASSPHRASE = /^[a-z\d]+([-_][a-z]+\d*){3,}$/i;
+/** Four words or more. Dots can join them only in the path, because a host has dots too. */
+const PASSPHRASE_IN_URL = /(?<![a-z\d])[a-z\d]+([-_][a-z]+\d*){3,}|(?<=[^/]\/)[a-z]+(\.[a-z]+\d*){3,}/gi;
 /** A word has digits only at its end, as in `postgres16`, and rarely has 20 letters in both cases. */
 const isGenerated = (word: string) =>
   (word.length >= 8 && /\d[a-z]/i.test(word)) || (word.length >= 20 && /[a-z]/.test(word) && /[A-Z]/.test(word));
@@ -53,12 +53,12 @@ function possibleKeysIn({ name, value }: Secret): readonly string[] {
     return PATH.test(field) ? [] : [field];
   };
   const isListOfKeys = !isUrl && NAME_OF_KEYS.test(name);
-  const mayBeKey = (part: string) => PASSPHRASE.test(part) || part.split(/[^a-z\d]+/i).some(isGenerated);
   const parts = value
     .split(SEPARATORS)
     .flatMap(partsOf)
-    .filter((part) => part !== value && (isListOfKeys || mayBeKey(part)));
-  return [...parts, ...(value.match(ONLY_USER) ?? [])];
+    .filter((part) => part !== value && (isListOfKeys || part.split(/[^a-z\d]+/i).some(isGenerated)));
+  const passphrases = isUrl ? (value.match(PASSPHRASE_IN_URL) ?? []) : [];
+  return [...parts, ...passphrases, ...(value.match(ONLY_USER) ?? [])];
 }
 
 /** A client decodes a part before it uses it. In a query, `+` is a space. */
