@@ -31,6 +31,8 @@ const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broke
 const INTERRUPTED =
   /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|lost|abort)|(clos|lost).*conn/i;
 
+/** A proxy sends these status codes without knowing whether the server has acted. */
+const OF_GATEWAY = /^50[234]$/;
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
 const UNDONE = /rolled.?back/i;
 /** A timeout in such an error may be the server's own, after which it undoes the operation. */
@@ -78,10 +80,15 @@ function isFalse(status: Json | undefined): boolean {
 }
 
 /** Whether an error means that the client stopped waiting, or lost its connection. */
-export function isInterruption(error: Json | undefined): boolean {
+function isInterruption(error: Json | undefined): boolean {
   const text = JSON.stringify(error) ?? '';
   const isClientTimeout = TIMEOUT.test(text) && !OF_SERVER.test(text);
   return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);
+}
+
+/** Whether the value of an unknown field suggests that the client never learned the outcome. */
+export function suggestsInterruption(value: Json): boolean {
+  return isInterruption(value) || OF_GATEWAY.test(String(value));
 }
 
 /** Whether the outcome is false, and the error does not say whether the operation took effect. */

@@ -2,10 +2,10 @@ import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/h
 import {
   compareWithError,
   isBareFalse,
-  isInterruption,
   isUnexplainedFalse,
   outcomeNamed,
   outcomeOf,
+  suggestsInterruption,
 } from '../../../../core/histories/outcomes.ts';
 import {
   EXAMPLE_EVENT,
@@ -180,7 +180,7 @@ export class EventParser {
 
   /** A logger may put the reason for a failure in a field of its own, such as `message`. */
   private unexplainedErrorOf(status: Json | undefined, error: Json | undefined): Json | undefined {
-    if (isBareFalse(status, error)) return this.fields.unusedValues.find(isInterruption);
+    if (isBareFalse(status, error)) return this.fields.unusedValues.find(suggestsInterruption);
     return isUnexplainedFalse(status, error) ? error : undefined;
   }
 

@@ -87,9 +87,11 @@ export class FileFields {
     if (value !== undefined) this.note(this.sources[meaning]!, value);
   }
 
-  /** The values of the latest record that were not used. */
+  /** The values of the latest record that were not used. A flag that is set, such as `timedOut`, gives its name. */
   get unusedValues(): readonly Json[] {
-    return this.unused.map(({ lastIgnored }) => lastIgnored);
+    return this.unused.map(({ name, lastIgnored }) =>
+      String(lastIgnored).toLowerCase() === 'true' ? name : lastIgnored,
+    );
   }
 
   /**
