@@ -33,6 +33,9 @@ const INTERRUPTED =
 
 /** A proxy sends these status codes without knowing whether the server has acted. */
 const OF_GATEWAY = /^50[234]$/;
+const NAME_OF_CODE = /status|code/i;
+/** Unlike `timeout`, this name cannot be that of a duration. */
+const TIMED_OUT = /timed.?out/i;
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
 const UNDONE = /rolled.?back/i;
 /** A timeout in such an error may be the server's own, after which it undoes the operation. */
@@ -86,9 +89,12 @@ function isInterruption(error: Json | undefined): boolean {
   return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);
 }
 
-/** Whether the value of an unknown field suggests that the client never learned the outcome. */
-export function suggestsInterruption(value: Json): boolean {
-  return isInterruption(value) || OF_GATEWAY.test(String(value));
+/** Whether an unknown field suggests that the client never learned the outcome. */
+export function suggestsInterruption(name: string, value: Json): boolean {
+  const text = String(value);
+  if (text.toLowerCase() === 'true') return isInterruption(name);
+  if (text === '1') return TIMED_OUT.test(name);
+  return OF_GATEWAY.test(text) ? NAME_OF_CODE.test(name) : isInterruption(value);
 }
 
 /** Whether the outcome is false, and the error does not say whether the operation took effect. */

@@ -79,12 +79,23 @@ describe('outcomes with two readings', () => {
     ['ok,timedOut', 'true,false', 'false,false', 'fail'],
     ['ok,status', 'true,200', 'false,504', 'inconclusive'],
     ['ok,status', 'true,200', 'false,409', 'fail'],
+    ['ok,latencyMs', 'true,12', 'false,504', 'fail'],
+    ['ok,timed_out', 'true,0', 'false,1', 'inconclusive'],
+    ['ok,timeout', 'true,1', 'false,1', 'fail'],
     ['ok,message', 'true,', 'false,quota exceeded', 'fail'],
     ['acked', 'true', 'false', 'inconclusive'],
     ['previous', 'committed', 'aborted', 'inconclusive'],
   ])('under %s, with %j and %j, make a transaction that was read %s', async (names, usual, ofWrite, verdict) => {
     const rows = [`a,txn,"[[""append"",1,7]]",1,2,${ofWrite}`, `b,txn,"[[""r"",1,[7]]]",3,4,${usual}`];
     expect(await verdictOf(`client,op,value,start,end,${names}`, ...rows)).toBe(verdict);
+  });
+
+  it.each([
+    [504, 'inconclusive'],
+    [409, 'fail'],
+  ])('with the status %d within its response, make a write that was read %s', async (status, verdict) => {
+    const rows = [`a,write,1,1,2,false,"{""status"":${status}}"`, 'b,read,,3,4,true,1'];
+    expect(await verdictOf('client,op,value,start,end,ok,response', ...rows)).toBe(verdict);
   });
 });
 

@@ -5,7 +5,6 @@ import {
   isUnexplainedFalse,
   outcomeNamed,
   outcomeOf,
-  suggestsInterruption,
 } from '../../../../core/histories/outcomes.ts';
 import {
   EXAMPLE_EVENT,
@@ -159,6 +158,8 @@ export class EventParser {
         `The outcome ${shown(status)} was taken as unknown, because the operation has no 'end'. Add the time of the response.`,
       );
     const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
+    // This comes first, because a response may have unused fields too.
+    const returned = output === undefined ? given : this.resultOf(output);
     const unexplained = hasEnded ? this.unexplainedErrorOf(status, fields.error) : undefined;
     const mayBeUnknown = unexplained !== undefined;
     if (mayBeUnknown) this.unexplainedError ??= { error: unexplained, line };
@@ -167,7 +168,7 @@ export class EventParser {
       f,
       key: keyOf(asked.key),
       asked: given ?? (isRecord(fields.request) ? null : (fields.request ?? null)),
-      returned: output === undefined ? given : this.resultOf(output),
+      returned,
       isOnlyValue: output === undefined,
       outcome,
       mayBeUnknown,
@@ -180,7 +181,7 @@ export class EventParser {
 
   /** A logger may put the reason for a failure in a field of its own, such as `message`. */
   private unexplainedErrorOf(status: Json | undefined, error: Json | undefined): Json | undefined {
-    if (isBareFalse(status, error)) return this.fields.unusedValues.find(suggestsInterruption);
+    if (isBareFalse(status, error)) return this.fields.interruption;
     return isUnexplainedFalse(status, error) ? error : undefined;
   }
 

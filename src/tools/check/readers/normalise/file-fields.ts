@@ -6,6 +6,7 @@ import {
   meaningOf,
   unitOf,
 } from '../../../../core/histories/fields.ts';
+import { suggestsInterruption } from '../../../../core/histories/outcomes.ts';
 import type { Outcome } from '../../../../core/histories/parsed-event.ts';
 import type { Json } from '../../../../core/models/model.ts';
 import { MOST_FIELDS, tooWide } from '../limits.ts';
@@ -87,11 +88,10 @@ export class FileFields {
     if (value !== undefined) this.note(this.sources[meaning]!, value);
   }
 
-  /** The values of the latest record that were not used. A flag that is set, such as `timedOut`, gives its name. */
-  get unusedValues(): readonly Json[] {
-    return this.unused.map(({ name, lastIgnored }) =>
-      String(lastIgnored).toLowerCase() === 'true' ? name : lastIgnored,
-    );
+  /** An unused field of the latest record that suggests an unknown outcome, such as `timedOut: true`. */
+  get interruption(): Json | undefined {
+    const field = this.unused.find(({ name, lastIgnored }) => suggestsInterruption(name, lastIgnored));
+    return field && { [field.name]: field.lastIgnored };
   }
 
   /**
