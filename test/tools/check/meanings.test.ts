@@ -91,10 +91,13 @@ describe('outcomes with two readings', () => {
   });
 
   it.each([
-    [504, 'inconclusive'],
-    [409, 'fail'],
-  ])('with the status %d within its response, make a write that was read %s', async (status, verdict) => {
-    const rows = [`a,write,1,1,2,false,"{""status"":${status}}"`, 'b,read,,3,4,true,1'];
+    ['"{""status"":504}"', 'inconclusive'],
+    ['"{""status"":409}"', 'fail'],
+    ['504', 'inconclusive'],
+    ['409', 'fail'],
+    ['timeout', 'inconclusive'],
+  ])('with the response %s, make a write that was read %s', async (response, verdict) => {
+    const rows = [`a,write,1,1,2,false,${response}`, 'b,read,,3,4,true,1'];
     expect(await verdictOf('client,op,value,start,end,ok,response', ...rows)).toBe(verdict);
   });
 });

@@ -5,6 +5,7 @@ import {
   isUnexplainedFalse,
   outcomeNamed,
   outcomeOf,
+  suggestsInterruption,
 } from '../../../../core/histories/outcomes.ts';
 import {
   EXAMPLE_EVENT,
@@ -160,7 +161,7 @@ export class EventParser {
     const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
     // This comes first, because a response may have unused fields too.
     const returned = output === undefined ? given : this.resultOf(output);
-    const unexplained = hasEnded ? this.unexplainedErrorOf(status, fields.error) : undefined;
+    const unexplained = hasEnded ? this.unexplainedErrorOf(status, fields) : undefined;
     const mayBeUnknown = unexplained !== undefined;
     if (mayBeUnknown) this.unexplainedError ??= { error: unexplained, line };
     const call = {
@@ -179,10 +180,10 @@ export class EventParser {
     return call;
   }
 
-  /** A logger may put the reason for a failure in a field of its own, such as `message`. */
-  private unexplainedErrorOf(status: Json | undefined, error: Json | undefined): Json | undefined {
-    if (isBareFalse(status, error)) return this.fields.interruption;
-    return isUnexplainedFalse(status, error) ? error : undefined;
+  /** A logger may put the reason for a failure in the response, or in a field of its own such as `message`. */
+  private unexplainedErrorOf(status: Json | undefined, { error, output = null }: KnownFields): Json | undefined {
+    if (!isBareFalse(status, error)) return isUnexplainedFalse(status, error) ? error : undefined;
+    return !isRecord(output) && suggestsInterruption('status', output) ? output : this.fields.interruption;
   }
 
   /** Returns the operation, its key and its argument, which some formats nest in one field. */
