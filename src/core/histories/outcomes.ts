@@ -33,7 +33,11 @@ const INTERRUPTED =
 
 /** A proxy sends these status codes without knowing whether the server has acted. */
 const OF_GATEWAY = /^50[234]$/;
-const NAME_OF_CODE = /status|code/i;
+const NAME_OF_CODE = /status|code|http$/i;
+/** The query of a URL holds the settings of a request, such as `?timeout=5s`, and not what happened to it. */
+const QUERY = /\?[\w.-]+=[\w.=&%+-]*/g;
+/** A missing key is the result of a read, and not its failure. */
+const OF_FAILURE = /^(?!404)[45]\d\d$/;
 /** Unlike `timeout`, this name cannot be that of a duration. */
 const TIMED_OUT = /timed.?out/i;
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
@@ -64,7 +68,7 @@ export function isInformative(result: unknown, argument: unknown): boolean {
 /** Says what a value of an unknown field would mean as an outcome, or returns null if it does not look like one. */
 export function resemblesOutcome(value: Json): 'success' | 'other' | null {
   if (typeof value === 'object') return null;
-  const text = String(value);
+  const text = String(value).replace(QUERY, '');
   if (outcomeNamed(text) === 'ok' || OTHER_SUCCESS.test(text)) return 'success';
   return isStatusText(text) || TIMEOUT.test(text) || OTHER_OUTCOME.test(text) ? 'other' : null;
 }
@@ -78,13 +82,13 @@ export function isBareFalse(status: Json | undefined, error: Json | undefined): 
   return isFalse(status) && !isError(error);
 }
 
-function isFalse(status: Json | undefined): boolean {
+export function isFalse(status: Json | undefined): boolean {
   return status === false || (typeof status === 'string' && status.toLowerCase() === 'false');
 }
 
 /** Whether an error means that the client stopped waiting, or lost its connection. */
-function isInterruption(error: Json | undefined): boolean {
-  const text = JSON.stringify(error) ?? '';
+export function isInterruption(error: Json | undefined): boolean {
+  const text = (JSON.stringify(error) ?? '').replace(QUERY, '');
   const isClientTimeout = TIMEOUT.test(text) && !OF_SERVER.test(text);
   return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);
 }
@@ -95,6 +99,19 @@ export function suggestsInterruption(name: string, value: Json): boolean {
   if (text.toLowerCase() === 'true') return isInterruption(name);
   if (text === '1') return TIMED_OUT.test(name);
   return OF_GATEWAY.test(text) ? NAME_OF_CODE.test(name) : isInterruption(value);
+}
+
+/**
+ * Returns a test of whether a value of an unknown field says that an operation did not succeed, or null if the name is
+ * not about outcomes. Other fields may describe the test, as `phase: timeout` does.
+ */
+export function denialOf(name: string): ((value: Json) => boolean) | null {
+  const ifTrue = outcomeNamed(name.replace(/^(is|was|has)/i, ''));
+  if (ifTrue === 'ok') return isFalse;
+  if (ifTrue !== undefined) return (value) => String(value).toLowerCase() === 'true';
+  if (!NAME_OF_CODE.test(name)) return null;
+  const namesOther = (value: Json) => !isFalse(value) && (outcomeNamed(value) ?? 'ok') !== 'ok';
+  return (value) => OF_FAILURE.test(String(value)) || namesOther(value) || isInterruption(value);
 }
 
 /** Whether the outcome is false, and the error does not say whether the operation took effect. */

@@ -31,7 +31,7 @@ export interface ParsedCall {
   readonly isOnlyValue: boolean;
   /** The outcome, or null if the operation ended and the record does not say how. */
   readonly outcome: Outcome | null;
-  /** Whether the outcome is `fail`, but the record also allows that the operation took effect. */
+  /** Whether the record also allows that the outcome is unknown. */
   readonly mayBeUnknown: boolean;
   readonly start: Instant;
   /** The end time, or null if the operation never completed. */

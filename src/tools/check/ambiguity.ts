@@ -20,37 +20,56 @@ const PREDICATES: Readonly<Record<Verdict, string>> = {
   inconclusive: 'cannot be decided',
 };
 
-/**
- * A verdict stands only if both readings share it. The second reading is checked only if it could change the verdict.
- *
- * @returns why the result is inconclusive, or null if the verdict of the first reading stands
- */
-export function disagreement(ambiguity: Ambiguity | null, verdict: Verdict, judgeSecond: () => Verdict): string | null {
-  if (ambiguity === null || verdict === 'inconclusive') return null;
-  if (verdict === 'pass' && ambiguity.isSecondWeaker) return null;
-  const other = unlessMalformed(judgeSecond);
-  if (other === verdict) return null;
-  const { first, second, advice } = ambiguity;
-  return `the history ${PREDICATES[verdict]} if ${first}, but ${PREDICATES[other]} if ${second}. ${advice}`;
+/** The result to report, and why it is inconclusive, if the readings disagree. */
+interface Comparison<Result> {
+  readonly result: Result;
+  readonly disagreement: string | null;
 }
 
-/** Like `disagreement`, for the verdict of a condition. An inconclusive result has no counterexample. */
+/**
+ * A verdict stands only if both readings share it. The second reading is checked only if it could change the verdict.
+ * A shared failure is reported under the weaker reading, whose counterexample holds under both.
+ */
+export function compareReadings<Result>(
+  ambiguity: Ambiguity | null,
+  result: Result,
+  judgeSecond: () => Result,
+  verdictOf: (result: Result) => Verdict,
+): Comparison<Result> {
+  const verdict = verdictOf(result);
+  if (ambiguity === null || verdict === 'inconclusive') return { result, disagreement: null };
+  const { first, second, advice, isSecondWeaker } = ambiguity;
+  if (verdict === 'pass' && isSecondWeaker) return { result, disagreement: null };
+  const other = unlessMalformed(judgeSecond);
+  const otherVerdict = other === null ? 'inconclusive' : verdictOf(other);
+  if (otherVerdict === verdict) return { result: isSecondWeaker ? other! : result, disagreement: null };
+  const disagreement = `the history ${PREDICATES[verdict]} if ${first}, but ${PREDICATES[otherVerdict]} if ${second}. ${advice}`;
+  return { result, disagreement };
+}
+
+/** Like `compareReadings`, for the verdict of a condition. An inconclusive result has no counterexample. */
 export function sharedVerdict(
   ambiguity: Ambiguity | null,
   judgement: ConditionVerdict,
   judgeSecond: () => ConditionVerdict,
 ): ConditionVerdict {
-  const detail = disagreement(ambiguity, judgement.verdict, () => judgeSecond().verdict);
-  if (detail === null) return judgement;
-  return { condition: judgement.condition, verdict: 'inconclusive', detail, events: [], linearizability: null };
+  const { result, disagreement } = compareReadings(ambiguity, judgement, judgeSecond, ({ verdict }) => verdict);
+  if (disagreement === null) return result;
+  return {
+    condition: result.condition,
+    verdict: 'inconclusive',
+    detail: disagreement,
+    events: [],
+    linearizability: null,
+  };
 }
 
 /** The values of a failed operation are not validated, so they may be invalid once it has another outcome. */
-function unlessMalformed(judge: () => Verdict): Verdict {
+function unlessMalformed<Result>(judge: () => Result): Result | null {
   try {
     return judge();
   } catch (error) {
-    if (error instanceof UsageError) return 'inconclusive';
+    if (error instanceof UsageError) return null;
     throw error;
   }
 }

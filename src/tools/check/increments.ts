@@ -40,16 +40,13 @@ export function checkIncrements(
 ): ConditionVerdict {
   const asTotals = checkTotals(history, model, condition, options);
   if (asTotals.verdict !== 'fail' || mustBeTotals(history, model.initial as number)) return asTotals;
-  const withoutResults = checkHistory(history, model, condition, options);
-  // This counterexample holds under both readings.
-  if (withoutResults.verdict === 'fail') return withoutResults;
   const ambiguity: Ambiguity = {
     first: `the results of increments, such as ${value} (line ${line}), are totals`,
     second: 'they are ignored',
     advice: 'If they are something else, such as revisions, remove them. Otherwise the failure is real.',
     isSecondWeaker: true,
   };
-  return sharedVerdict(ambiguity, asTotals, () => withoutResults);
+  return sharedVerdict(ambiguity, asTotals, () => checkHistory(history, model, condition, options));
 }
 
 /** Whether the results are values that the counter can have, and cannot be revisions, amounts or a status code. */

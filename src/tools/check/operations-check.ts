@@ -147,11 +147,15 @@ export class OperationsCheck {
     });
     const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
     if (hasPassed && source.clock.contradiction !== null) this.holdsByTimes = this.passesByTimes(file, source, options);
-    const hints = hintsOf({ history, model: this.model, judgements, options: this.options });
+    const hasFailed = judgements.some(({ verdict }) => verdict === 'fail');
+    // Both readings have the same events in the same order, and differ only in outcomes.
+    const reported =
+      hasFailed && source.ambiguousOutcomes?.isSecondWeaker ? this.replayed(source, 'concurrent', 'second') : history;
+    const hints = hintsOf({ history: reported, model: this.model, judgements, options: this.options });
     const counts = countsOf(history, source);
     const checked: CheckedHistory = {
       ...{ file, format: source.format, model: asked.name },
-      excerpt: new Excerpt(history, shownEvents(judgements)),
+      excerpt: new Excerpt(reported, shownEvents(judgements)),
       lineOf: (event) => history.lineOf(event),
       counts,
       judgements,
@@ -160,7 +164,7 @@ export class OperationsCheck {
       onlyClient: source.onlyClient,
       inferredOutcome: source.fields.inferredOutcome,
     };
-    const picture = withPicture ? pictureOf(history, judgements, checked.lineOf) : null;
+    const picture = withPicture ? pictureOf(reported, judgements, checked.lineOf) : null;
     return { checked, picture, events: history.length };
   }
 

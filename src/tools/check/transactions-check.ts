@@ -16,7 +16,7 @@ import {
 import type { EventTaker, ParsedEvent } from '../../core/histories/parsed-event.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
 import type { CheckReport } from '../../report/index.ts';
-import { disagreement } from './ambiguity.ts';
+import { compareReadings } from './ambiguity.ts';
 import { warningsOf } from './misreading.ts';
 import { unsuccessfulTransactions } from './no-success.ts';
 import { budgetOf, type CheckOptions, choice } from './options.ts';
@@ -75,12 +75,14 @@ export class TransactionsCheck {
 
   private judgeReadings(source: HistoryFile) {
     const first = this.judgeWithTies(source, 'first');
-    const detail = disagreement(source.ambiguousOutcomes, first.judgement.verdict, () => {
-      const { judgement, restsOnTies } = this.judgeWithTies(source, 'second');
-      return restsOnTies && !first.restsOnTies ? 'inconclusive' : judgement.verdict;
-    });
-    if (detail === null) return first;
-    return { ...first, judgement: { ...first.judgement, verdict: 'inconclusive' as const, detail } };
+    const { result, disagreement } = compareReadings(
+      source.ambiguousOutcomes,
+      first,
+      () => this.judgeWithTies(source, 'second'),
+      ({ judgement, restsOnTies }) => (restsOnTies && !first.restsOnTies ? 'inconclusive' : judgement.verdict),
+    );
+    if (disagreement === null) return result;
+    return { ...result, judgement: { ...result.judgement, verdict: 'inconclusive' as const, detail: disagreement } };
   }
 
   /** Transactions with equal times are concurrent, except at a level that uses the order of each client. */

@@ -5,10 +5,14 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../src/tools/check/node/index.ts';
 import { temporaryDirectory } from '../../cli/binary.ts';
 
-async function verdictOf(...lines: readonly string[]): Promise<string> {
+function resultOf(...lines: readonly string[]) {
   const file = join(temporaryDirectory(), 'history.csv');
   writeFileSync(file, lines.join('\n'));
-  return (await checkHistory(file)).verdict;
+  return checkHistory(file);
+}
+
+async function verdictOf(...lines: readonly string[]): Promise<string> {
+  return (await resultOf(...lines)).verdict;
 }
 
 describe('the outcome of a write', () => {
@@ -38,6 +42,12 @@ describe('the outcome of a write', () => {
     ['is_acknowledged', 'true', 'false', 'pass', 'inconclusive'],
     ['acked,error', 'true,', 'false,timeout', 'pass', 'pass'],
     ['is_committed,error', 'true,', 'false,timeout', 'pass', 'pass'],
+    ['ok,error,http', 'true,,200', 'false,rejected,504', 'pass', 'inconclusive'],
+    ['ok,error,http', 'true,,200', 'false,rejected,409', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,PUT /x?timeout=5s: conflict', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,PUT /x?timeout=5s: deadline exceeded', 'pass', 'pass'],
+    ['ok,url', 'true,/x?timeout=5s', 'false,/x?timeout=5s', 'pass', 'fail'],
+    ['committed,timedOut', 'true,false', 'false,true', 'inconclusive', 'inconclusive'],
     ['level', 'info', 'error', 'fail', 'pass'],
     ['cached', 'true', 'false', 'fail', 'pass'],
     ['state', 'leader', 'follower', 'fail', 'pass'],
@@ -53,7 +63,34 @@ describe('the outcome of a write', () => {
   });
 });
 
+describe('a successful write that no read saw', () => {
+  it.each([
+    ['ok,acked', 'true,true', 'true,false', 'inconclusive'],
+    ['ok,acked', 'true,true', 'true,true', 'fail'],
+    ['ok,timedOut', 'true,false', 'true,true', 'inconclusive'],
+    ['ok,timedOut', 'true,false', 'true,false', 'fail'],
+    ['ok,status', 'true,200', 'true,504', 'inconclusive'],
+    ['ok,status', 'true,404', 'true,200', 'fail'],
+    ['ok,error', 'true,', 'true,request timed out', 'inconclusive'],
+    ['statusCode', '200', '409', 'inconclusive'],
+    ['statusCode', '200', '201', 'fail'],
+    ['ok,latencyMs', 'true,12', 'true,504', 'fail'],
+    ['ok,phase', 'true,warm-up', 'true,timeout', 'fail'],
+    ['ok,cached', 'true,true', 'true,false', 'fail'],
+  ])('under %s, with %j as usual and %j, gives the verdict %s', async (names, usual, ofWrite, verdict) => {
+    const rows = [`a,write,1,1,2,${usual}`, `a,write,2,3,4,${ofWrite}`, `b,read,1,5,6,${usual}`];
+    expect(await verdictOf(`client,op,value,start,end,${names}`, ...rows)).toBe(verdict);
+  });
+});
+
 describe('outcomes with two readings', () => {
+  it('blame a read that neither reading allows', async () => {
+    const allowed = ['a,write,1,1,2,false,502 Bad Gateway', 'b,read,1,3,4,true,'];
+    const stale = ['b,write,2,5,6,true,', 'b,write,3,7,8,true,', 'c,read,2,9,10,true,'];
+    const { text } = await resultOf('client,op,value,start,end,ok,error', ...allowed, ...stale);
+    expect(text).toContain("c's read returned 2 (line 6)");
+  });
+
   it.each([
     ['cache_refresh', 'ok', 'failed'],
     ['ok,error', 'true,', 'false,fetch failed'],

@@ -2,6 +2,8 @@ import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/h
 import {
   compareWithError,
   isBareFalse,
+  isFalse,
+  isInterruption,
   isUnexplainedFalse,
   outcomeNamed,
   outcomeOf,
@@ -12,6 +14,7 @@ import {
   eventTypes,
   type Instant,
   isNemesis,
+  type Outcome,
   type ParsedCall,
   type ParsedEvent,
 } from '../../../../core/histories/parsed-event.ts';
@@ -38,8 +41,8 @@ export class EventParser {
   readonly processes = new Processes();
   /** For each name of an operation, the first line where its outcome is false and no error says why. */
   readonly bareFailures = new Map<string, number>();
-  /** The first error that leaves open whether an operation with the outcome false took effect. */
-  unexplainedError: { readonly error: Json; readonly line: number } | null = null;
+  /** The first operation whose record leaves open whether it took effect, and the part of the record that does so. */
+  uncertainOutcome: { readonly isFailure: boolean; readonly cause: Json; readonly line: number } | null = null;
   private readonly times = new Times();
   readonly clock = new EventClock();
   /** The names of the members of the objects that were written. */
@@ -161,9 +164,9 @@ export class EventParser {
     const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
     // This comes first, because a response may have unused fields too.
     const returned = output === undefined ? given : this.resultOf(output);
-    const unexplained = hasEnded ? this.unexplainedErrorOf(status, fields) : undefined;
-    const mayBeUnknown = unexplained !== undefined;
-    if (mayBeUnknown) this.unexplainedError ??= { error: unexplained, line };
+    const cause = this.uncertaintyOf(outcome, status, fields);
+    const mayBeUnknown = cause !== undefined;
+    if (mayBeUnknown) this.uncertainOutcome ??= { isFailure: outcome === 'fail', cause, line };
     const call = {
       process: this.processes.numberOf(fields.process ?? 0, 'invoke')!,
       f,
@@ -180,9 +183,16 @@ export class EventParser {
     return call;
   }
 
-  /** A logger may put the reason for a failure in the response, or in a field of its own such as `message`. */
-  private unexplainedErrorOf(status: Json | undefined, { error, output = null }: KnownFields): Json | undefined {
-    if (!isBareFalse(status, error)) return isUnexplainedFalse(status, error) ? error : undefined;
+  /**
+   * Returns the part of a record that suggests an unknown outcome instead of a success or of false. A logger may put it
+   * in the error, in the response, or in a field of its own such as `message`.
+   */
+  private uncertaintyOf(outcome: Outcome | null, status: Json | undefined, fields: KnownFields): Json | undefined {
+    const { error, output = null } = fields;
+    if ((outcome ?? 'ok') === 'ok')
+      return error !== undefined && isInterruption(error) ? error : this.fields.denial(outcome !== null);
+    if (outcome === 'info' || !isFalse(status)) return undefined;
+    if (isUnexplainedFalse(status, error)) return error;
     return !isRecord(output) && suggestsInterruption('status', output) ? output : this.fields.interruption;
   }
 

@@ -6,7 +6,7 @@ import {
   meaningOf,
   unitOf,
 } from '../../../../core/histories/fields.ts';
-import { suggestsInterruption } from '../../../../core/histories/outcomes.ts';
+import { denialOf, suggestsInterruption } from '../../../../core/histories/outcomes.ts';
 import type { Outcome } from '../../../../core/histories/parsed-event.ts';
 import type { Json } from '../../../../core/models/model.ts';
 import { MOST_FIELDS, tooWide } from '../limits.ts';
@@ -29,6 +29,9 @@ interface Field {
   lastIgnored: Json;
   varies: boolean;
   readonly evidence: OutcomeEvidence;
+  readonly deniesSuccess: ((value: Json) => boolean) | null;
+  /** Whether the field has given an operation a second reading. */
+  isCited: boolean;
 }
 
 /** Resolves the field names of one file, and remembers the fields whose values were not used. */
@@ -90,8 +93,17 @@ export class FileFields {
 
   /** An unused field of the latest record that suggests an unknown outcome, such as `timedOut: true`. */
   get interruption(): Json | undefined {
-    const field = this.unused.find(({ name, lastIgnored }) => suggestsInterruption(name, lastIgnored));
-    return field && { [field.name]: field.lastIgnored };
+    return cited(this.unused.find(({ name, lastIgnored }) => suggestsInterruption(name, lastIgnored)));
+  }
+
+  /**
+   * Returns an unused field of the latest record that contradicts a success, such as `acked: false`.
+   * @param isStated whether a field gave that outcome. If none did, a field that holds only outcomes will give it.
+   */
+  denial(isStated: boolean): Json | undefined {
+    const contradicts = ({ deniesSuccess, lastIgnored, evidence }: Field) =>
+      deniesSuccess?.(lastIgnored) && (isStated || evidence.outcomes === null);
+    return cited(this.unused.find(contradicts));
   }
 
   /**
@@ -158,7 +170,9 @@ export class FileFields {
     );
     return {
       doubtful: ignored.filter(isDoubtful).map(({ name }) => name),
-      harmless: ignored.filter((field) => !isDoubtful(field) && !isSameEverywhere(field)).map(({ name }) => name),
+      harmless: ignored
+        .filter((field) => !isDoubtful(field) && !isSameEverywhere(field) && !field.isCited)
+        .map(({ name }) => name),
     };
   }
 
@@ -209,9 +223,17 @@ export class FileFields {
       lastIgnored: null,
       varies: false,
       evidence: new OutcomeEvidence(prefix + name, meaningOf(name) !== null),
+      deniesSuccess: denialOf(prefix + name),
+      isCited: false,
     };
     // The limit bounds the memory for records whose field names are data.
     if (this.fields.size < MOST_FIELDS) this.fields.set(field.name, field);
     return field;
   }
+}
+
+function cited(field: Field | undefined): Json | undefined {
+  if (field === undefined) return undefined;
+  field.isCited = true;
+  return { [field.name]: field.lastIgnored };
 }

@@ -59,7 +59,7 @@ export class Normaliser implements RecordTaker {
 
   /** How the two readings of `replay` differ, or null if the outcomes have only one. */
   get ambiguousOutcomes(): Ambiguity | null {
-    const { fields, unexplainedError } = this.parser;
+    const { fields, uncertainOutcome } = this.parser;
     if (this.firstEventLine !== null) return null;
     if (fields.mayOutcomeBeUnrelated)
       return {
@@ -75,10 +75,18 @@ export class Normaliser implements RecordTaker {
         advice: "Add a field 'outcome' with ok, fail for no effect, or info for an unknown outcome.",
         isSecondWeaker: true,
       };
-    if (unexplainedError === null) return null;
-    const { error, line } = unexplainedError;
+    if (uncertainOutcome === null) return null;
+    const { isFailure, cause, line } = uncertainOutcome;
+    const example = `${shown(cause)} (line ${line})`;
+    if (!isFailure)
+      return {
+        first: `${example} is ignored`,
+        second: 'the outcome of such an operation is unknown',
+        advice: 'Remove that field, and write the outcome ok, fail for no effect, or info for an unknown outcome.',
+        isSecondWeaker: true,
+      };
     return {
-      first: `an operation had no effect when '${fields.nameOf('outcome')}' is false with an error such as ${shown(error)} (line ${line})`,
+      first: `an operation had no effect when '${fields.nameOf('outcome')}' is false with an error such as ${example}`,
       second: 'its outcome is unknown',
       advice: 'Instead of false, write fail for no effect, or info for an unknown outcome.',
       isSecondWeaker: true,
