@@ -117,6 +117,40 @@ describe('the single points of failure', () => {
     },
   );
 
+  describe.each([
+    ['asks rarely', 'rate: 0.1/s'],
+    ['backs off for long', 'rate: 2/s, retry: { backoff: 12s }'],
+  ])('for a client that %s', (_, pace) => {
+    const crashing = (nodes: number) =>
+      drilled(`protocol: raft\nnodes: ${nodes}\nclients: { count: 2, ${pace} }\nrun: { seeds: 4 }\ndrills: crash`);
+
+    it('are none of three Raft servers', () => {
+      const { stdout, outcomes } = crashing(3);
+      expect(outcomes).toMatchObject({ 'crash-leader': 'recovered by itself', 'crash-follower': 'continued' });
+      expect(stdout).toContain('found no single point of failure');
+    });
+
+    it('are both of two', () => {
+      expect(crashing(2).stdout).toMatch(/Single points of failure: (leader, follower|follower, leader)\./);
+    });
+  });
+
+  it('do not include a region in which a client with a long timeout tries one server after another', () => {
+    const text = 'protocol: raft\nnodes: 5\nclients: { count: 1, rate: 2/s, timeout: 5s }\nrun: { seeds: 30..30 }';
+    const outcomeIn = (regions: string) =>
+      drilled(`${text}\nregions: { ${regions} }\ndrills: region`).outcomes['region-b'];
+    expect(outcomeIn('a: [n1, n2, n5], b: [n3, n4]')).toBe('recovered by itself');
+    expect(outcomeIn('a: [n1, n2], b: [n3, n4, n5]')).toMatch(/^waited/);
+  });
+
+  it('of two-phase commit include its links if the clients ask rarely', () => {
+    const text = 'protocol: two-phase-commit\nclients: { count: 2, rate: 0.2/s }\nrun: { seeds: 2 }\ndrills: block';
+    expect(drilled(text).outcomes).toMatchObject({
+      'block-to-coordinator': expect.stringMatching(/^waited/),
+      'block-to-participant': expect.stringMatching(/^waited/),
+    });
+  });
+
   it('are not ruled out if nothing measures the service', () => {
     const { stdout } = drilled('protocol: multi-primary\nclients: 0\nrun: { seeds: 1 }\ndrills: crash');
     expect(stdout).toContain('has no service that could be measured');

@@ -164,6 +164,19 @@ describe('a drill', () => {
     expect(bounded[1]!.overrides).toEqual(pause!.overrides);
   });
 
+  it.each([
+    ['rate: 1/s', 'at: 2s..3s, crash: leader, for: 10s'],
+    ['rate: 0.2/s', 'at: 10s..11s, crash: leader, for: 50s'],
+    ['timeout: 5s', 'at: 10s..11s, crash: leader, for: 50s'],
+    ['think: 5s', 'at: 10s..11s, crash: leader, for: 50s'],
+    ['retry: { breaker: { pause: 5s } }', 'at: 10s..11s, crash: leader, for: 50s'],
+    ['retry: { backoff: 100ms, growth: 2x, longest: 1m }', 'at: 5s..6s, crash: leader, for: 21s'],
+    ['rate: 1/h', 'at: 720s..721s, crash: leader, for: 3600s'],
+  ])('lasts for ten pauses of a client with %s, within its limits', (pace, fault) => {
+    const [, crash] = drillsOf(`protocol: raft\nclients: { ${pace} }`, 'crash');
+    expect(crash!.overrides.faults).toBe(`[{ ${fault} }]`);
+  });
+
   it('lengthens a written run that is too short, and keeps a longer one', () => {
     const lengthOf = (written: string) => drillsOf(`protocol: raft\nrun: { for: ${written} }`)[1]!.run.forUs;
     expect([lengthOf('1s'), lengthOf('60s')]).toEqual([16_000_000, 60_000_000]);
