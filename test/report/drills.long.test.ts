@@ -99,7 +99,7 @@ describe('the single points of failure', () => {
   });
 
   it.each([
-    [2, 'waited for the fault to end: only 1 of 2', 'Single points of failure: leader, follower.'],
+    [2, 'waited for the fault to end: only 1 of 2', 'Single points of failure: follower, leader.'],
     [3, 'recovered by itself', 'found no single point of failure'],
   ])('of %d Raft servers do not depend on how often the client asks', (nodes, outcome, summary) => {
     const text = `protocol: raft\nnodes: ${nodes}\nclients: { count: 1, rate: 10/m }\nrun: { seeds: 3 }`;
@@ -172,6 +172,43 @@ function drilledRaftWith(fields: string, text: string, ...flags: string[]) {
     export default defineProtocol({ ...raft, name: 'own', bugs: [], ${fields} });`;
   return drilledWith({ 'own.mjs': source }, `protocol: ./own.mjs\nnodes: 3\n${SMALL}\n${text}`, ...flags);
 }
+
+describe('a server with two roles', () => {
+  const paxos = (options: string, seeds: string) =>
+    drilled(`protocol: { use: paxos, ${options} }\nnodes: 3\nrun: { seeds: ${seeds} }\ndrills: [crash, block]`);
+
+  it('is a single point of failure only in the role that no other server can take over', () => {
+    const { markdown, outcomes } = paxos('proposers: 1', '3');
+    expect(outcomes['crash-acceptor']).toMatch(/^waited .* in 2 of 3 seeds, no proposer/);
+    expect(markdown).toContain('Single points of failure: proposer, links to proposer.');
+  });
+
+  it.each([
+    ['every seed has struck the only proposer', 'proposers: 1', '1'],
+    ['every acceptor is needed', 'phase1Quorum: 3, phase2Quorum: 1', '3'],
+  ])('is named with both if %s', (_, options, seeds) => {
+    expect(paxos(options, seeds).markdown).toContain(
+      'Single points of failure: acceptor or proposer, links to acceptor or links to proposer.',
+    );
+  });
+
+  it('is not blamed for the temporary role that it holds at the time', () => {
+    const plays = "heldRoles: [...raft.heldRoles, 'gateway'], plays: (_, index) => (index === 0 ? ['gateway'] : [])";
+    // A leader serves only while it hears from n1.
+    const node = `class extends raft.node {
+      onAppendEntriesReply(from, reply) {
+        if (from === 0) this.heardUs = this.now();
+        super.onAppendEntriesReply(from, reply);
+      }
+      onRequest(client, request) {
+        if (this.id === 0 || this.role !== 'leader' || this.now() - this.heardUs < 2e5) super.onRequest(client, request);
+      }
+    }`;
+    const { stdout, outcomes } = drilledRaftWith(`${plays}, node: ${node}`, 'drills: crash', '--seeds', '6');
+    expect(outcomes['crash-follower']).toMatch(/^waited/);
+    expect(stdout).toContain('Single points of failure: gateway.');
+  });
+});
 
 describe('a long wait after a failover, which the protocol does not declare', () => {
   /** Every leader but the first serves only while the condition on its `seconds` in office holds. */

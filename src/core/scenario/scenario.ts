@@ -191,6 +191,8 @@ export interface Drill {
   readonly name: string;
   /** What fails, such as `leader` or `region us`. It is null without a fault, and for a rollout, which is planned. */
   readonly point: string | null;
+  /** The drills of the same kind that may strike the same server, because it has several roles. It includes this one. */
+  readonly overlapping: readonly string[];
   /** The least length of a wait for the target's return. It is null in the healthy variant. */
   readonly longWaitUs: Microseconds | null;
   /** The kinds that `all` has left out, because the protocol does not tolerate them. */

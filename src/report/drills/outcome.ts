@@ -32,6 +32,7 @@ export interface Outcome {
   /** What the service did, even if a property was violated. */
   readonly effect: keyof typeof OUTCOMES;
   readonly why: string | null;
+  readonly hasAlwaysWaited: boolean;
 }
 
 /** Lock conflicts vary from seed to seed, so a smaller rise in the fraction of aborts shows nothing. */
@@ -42,12 +43,14 @@ export function outcomeOf(result: ScenarioResult): Outcome {
   const metric = metricOfHarm(result);
   const waits = waitsOf(result, metric);
   const effect = effectOf(result, metric, waits);
+  const seedsThatWaited = effect === 'waited' ? Math.max(waits, unfinishedOf(result, metric)) : 0;
+  const hasAlwaysWaited = seedsThatWaited >= result.seeds.run;
   if (firstFailure === null) {
-    const why = effect === 'waited' ? whyItWaited(result, Math.max(waits, unfinishedOf(result, metric))) : null;
-    return { kind: effect, effect, why };
+    const why = effect === 'waited' ? whyItWaited(result, seedsThatWaited) : null;
+    return { kind: effect, effect, why, hasAlwaysWaited };
   }
   const properties = [...violated.keys()].map(displayLabel).join(', ');
-  return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}` };
+  return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}`, hasAlwaysWaited };
 }
 
 function effectOf(result: ScenarioResult, metric: string, waits: number): Outcome['kind'] {

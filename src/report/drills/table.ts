@@ -102,12 +102,22 @@ function worstFirst(one: Measured, other: Measured): number {
 /** These outcomes do not show that the service survives. */
 const IN_DOUBT: readonly Outcome['kind'][] = ['violated', 'untested', 'unmeasured'];
 
+/**
+ * A server with several roles loses them all at once, so any whose drill had the same effect may be the cause. A role
+ * whose loss always stops the service explains the occasional waits of the others.
+ */
+function causeOf({ overlapping, effect }: Measured, drills: readonly Measured[]): string {
+  const suspects = overlapping.flatMap((name) => drills.filter((each) => each.name === name && each.effect === effect));
+  const certain = suspects.filter(({ hasAlwaysWaited }) => hasAlwaysWaited);
+  return (certain.length > 0 ? certain : suspects).map(({ point }) => point).join(' or ');
+}
+
 /** A detector has no service that could stop. */
 function weakPointsOf(measured: readonly Measured[]): string | null {
   if (measured[0]!.result.scenario.protocol.isDetector) return null;
   const failures = measured.filter(({ point }) => point !== null);
   const pointsWith = (wanted: Outcome['kind']) =>
-    failures.filter(({ effect }) => effect === wanted).map(({ point }) => point);
+    failures.filter(({ effect }) => effect === wanted).map((drill) => causeOf(drill, failures));
   const whole = new Set(pointsWith('waited'));
   const partial = new Set(pointsWith('partial')).difference(whole);
   const isClear = failures.length > 0 && failures.every(({ kind }) => !IN_DOUBT.includes(kind));

@@ -6,12 +6,14 @@ import { block, isolate, partition } from '../../faults/verbs/cuts.ts';
 import { pause } from '../../faults/verbs/pause.ts';
 import type { Microseconds } from '../../sim/message.ts';
 import type { Drill, Scenario } from '../scenario.ts';
-import { ANY, type Region, regionsToDrill, rolesToDrill } from './targets.ts';
+import { ANY, overlappingRoles, type Region, regionsToDrill, rolesToDrill } from './targets.ts';
 import type { Timing } from './timing.ts';
 
 interface PlannedDrill extends Pick<Drill, 'point'> {
   /** What fails, such as `leader` or `us-eu`. It follows the kind in the name of the variant. */
   readonly subject: string | null;
+  /** The subjects of the drills that may strike the same server. */
+  readonly overlapping?: readonly string[];
   /** The fields of its entry in `faults`, except `at`. */
   readonly fault: string;
   /** The time for which a target stays away. */
@@ -55,7 +57,10 @@ function rolesWithPeers(healthy: Scenario): readonly string[] {
 
 function ofEachRole(verb: string, rolesOf = rolesToDrill): DrillKind {
   const drillsOf = (healthy: Scenario, timing: Timing) =>
-    rolesOf(healthy).map((role) => lasting(role, nounOf(role), `${verb}: ${role}`, timing));
+    rolesOf(healthy).map((role) => ({
+      ...lasting(role, nounOf(role), `${verb}: ${role}`, timing),
+      overlapping: overlappingRoles(healthy, role),
+    }));
   return { verb, needs: SEVERAL_SERVERS, drillsOf };
 }
 
@@ -64,7 +69,8 @@ function blockDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[]
   return rolesWithPeers(healthy).map((role) => {
     const oneOfRole = role === ANY ? '{ any: 1 }' : `{ any: 1, of: ${role} }`;
     const fault = `${block.verb}: { from: all-servers, to: ${role === healthy.protocol.leaderRole ? role : oneOfRole} }`;
-    return lasting(`to-${role}`, `links to ${nounOf(role)}`, fault, timing);
+    const overlapping = overlappingRoles(healthy, role).map((each) => `to-${each}`);
+    return { ...lasting(`to-${role}`, `links to ${nounOf(role)}`, fault, timing), overlapping };
   });
 }
 

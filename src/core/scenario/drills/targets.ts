@@ -21,6 +21,17 @@ export function rolesToDrill(scenario: Scenario): readonly string[] {
   return roles.length > 0 ? roles : [ANY];
 }
 
+/** Returns the drilled roles that a server may have together with this one, which is among them. */
+export function overlappingRoles(scenario: Scenario, role: string): readonly string[] {
+  const servers = scenario.nodes.map((server, index) => ({ ...server, played: rolesPlayed(scenario, server, index) }));
+  const isFixed = (each: string) => servers.some(({ played }) => played.includes(each));
+  const serversOf = (each: string) =>
+    new Set(servers.filter((server) => (isFixed(each) ? server.played.includes(each) : server.role === null)));
+  // A server holds only one temporary role at a time.
+  const overlaps = (other: string) => [role, other].some(isFixed) && !serversOf(role).isDisjointFrom(serversOf(other));
+  return rolesToDrill(scenario).filter((other) => other === role || overlaps(other));
+}
+
 /** Roles that the same servers play fail together, so the first stands for them all. */
 function fixedRolesOf(scenario: Scenario): readonly string[] {
   const played = scenario.nodes.map((server, index) => rolesPlayed(scenario, server, index));

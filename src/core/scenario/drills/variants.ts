@@ -14,7 +14,7 @@ import { DRILL_KINDS } from './kinds.ts';
 import { timingOf, wholeSeconds } from './timing.ts';
 
 export const ALL_DRILLS = 'all';
-const HEALTHY = { name: 'healthy', point: null, longWaitUs: null };
+const HEALTHY = { name: 'healthy', point: null, overlapping: [], longWaitUs: null };
 /** A service may go on briefly after the fault, as until a lease expires, so a wait need not fill all of it. */
 const MOST_OF_FAULT = 0.8;
 const KIND_NAMES = Object.keys(DRILL_KINDS);
@@ -122,13 +122,14 @@ function drillsOf(
     const { drillsOf, needs } = DRILL_KINDS[kind]!;
     const drills = drillsOf(healthy, timing);
     if (listed !== null && drills.length === 0) problems.error(span, `the drill '${kind}' needs ${needs}`);
-    return drills.map(({ subject, point, downUs, fault, lengthUs }) => {
-      const name = subject === null ? kind : `${kind}-${subject}`;
+    const nameOf = (subject: string | null) => (subject === null ? kind : `${kind}-${subject}`);
+    return drills.map(({ subject, overlapping = [subject], point, downUs, fault, lengthUs }) => {
+      const name = nameOf(subject);
       const forUs = wholeSeconds(timing.latestUs + lengthUs + timing.recoveryUs);
       const length = forUs > writtenForUs ? { 'run.for': asDuration(forUs) } : {};
       const texts = Object.entries({ faults: `[{ at: ${at}, ${fault} }]`, ...length });
       const settings = texts.map(([path, text]) => settingOf(path, text, healthy.file, name));
-      return { name, point, longWaitUs: MOST_OF_FAULT * downUs, settings };
+      return { name, point, overlapping: overlapping.map(nameOf), longWaitUs: MOST_OF_FAULT * downUs, settings };
     });
   });
 }
