@@ -71,7 +71,7 @@ export interface PreparedSweep {
 
 export interface SweepHooks extends Pick<RunPlan, 'createStore' | 'onWorkersOnly'> {
   /** Keeps the trace and history of the last seed. */
-  readonly record?: boolean;
+  readonly record?: RunPlan['record'];
   /** Called in seed order. */
   readonly onRun?: (scenario: Scenario, run: RunResult) => void;
   readonly onScenario?: (result: ScenarioResult) => void;

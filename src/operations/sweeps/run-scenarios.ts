@@ -1,3 +1,4 @@
+import type { TraceWindow } from '../../core/runner/recording/trace-window.ts';
 import type { RunRecord, RunResult } from '../../core/runner/scenario-result.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../jobs/seeds/collector.ts';
@@ -24,7 +25,7 @@ export interface SubjectSeeds {
 
 export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
   readonly strict: boolean;
-  readonly record: boolean;
+  readonly record: boolean | TraceWindow;
   readonly checkDeterminism: boolean;
   /** How many seeds may run in parallel. */
   readonly jobs: number;
@@ -191,15 +192,19 @@ class SweepRun {
 
   private submit(batch: Batch, pool: WorkerPool, signal: AbortSignal): Promise<BatchResult> {
     const { subject, scenario } = this.sweeps[batch.job]!;
-    const { onSeed } = this.plan;
-    const result = runBatch(batch.seeds, (seeds, onOutcome) => {
+    const { onSeed, record } = this.plan;
+    // This process receives a copy of the record, so a worker that records must not fill its whole heap.
+    const limit = record ? { maxBytes: Number.POSITIVE_INFINITY } : {};
+    const result = runBatch(batch.seeds, async (seeds, onOutcome) => {
       const input = this.inputOf({ job: batch.job, seeds });
       const onUpdate = (outcome: SeedOutcome | EarlyWarning) => {
         if ('warning' in outcome) return this.warnOnce(scenario, outcome.warning);
         onOutcome(outcome);
         onSeed?.(scenario, outcome.result);
       };
-      return this.source.submit(pool, subject, input, { signal, onUpdate });
+      const end = await this.source.submit(pool, subject, input, { signal, onUpdate, ...limit });
+      const isFull = end.kind === 'stopped' && end.cause === 'memory';
+      return isFull ? { kind: 'lost', reason: NO_ROOM, isRepeatable: true } : end;
     });
     // Batches are awaited in order. This empty handler prevents a rejection from being reported as unhandled before its
     // batch is awaited.

@@ -15,7 +15,11 @@ export interface SeedSource {
     pool: WorkerPool,
     subject: Subject,
     input: SeedsInput,
-    options: { readonly signal: AbortSignal; onUpdate(update: SeedOutcome | EarlyWarning): void },
+    options: {
+      readonly signal: AbortSignal;
+      readonly maxBytes?: number;
+      onUpdate(update: SeedOutcome | EarlyWarning): void;
+    },
   ): Promise<JobEnd<void>>;
 }
 

@@ -4,7 +4,7 @@ import { checkHistory } from '../../../src/core/checkers/check-history.ts';
 import type { Model } from '../../../src/core/models/model.ts';
 import { erased } from '../../../src/core/models/registry.ts';
 import type { HistoryEvent } from '../../../src/core/workloads/history.ts';
-import { historyLines } from '../../../src/operations/store/formats/json-lines.ts';
+import { historyLine } from '../../../src/operations/store/formats/json-lines.ts';
 import { oneByOne } from './conditions/text.ts';
 import { done, reads, writes } from './user-models.ts';
 
@@ -29,8 +29,7 @@ function writeThenRead(written: unknown, returned: unknown): HistoryEvent[] {
 }
 
 function throughFile(events: readonly HistoryEvent[]): HistoryEvent[] {
-  const lines = historyLines(events).trim().split('\n');
-  return lines.map((line) => JSON.parse(line));
+  return events.map((event) => JSON.parse(historyLine(event)));
 }
 
 describe.each(['linearizable', 'sequential'])('under the condition %s,', (condition) => {

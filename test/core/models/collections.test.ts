@@ -4,7 +4,7 @@ import { hashJson } from '../../../src/core/checkers/linearizability/hash-json.t
 import { canonicalText, equalJson } from '../../../src/core/models/json.ts';
 import type { NodeId } from '../../../src/core/sim/message.ts';
 import { Signatures } from '../../../src/core/sim/signatures.ts';
-import { historyLines } from '../../../src/operations/store/formats/json-lines.ts';
+import { historyLine } from '../../../src/operations/store/formats/json-lines.ts';
 
 const members = fc.uniqueArray(fc.constantFrom<unknown>(2, 10, '2', null, -1), { maxLength: 2 });
 
@@ -16,7 +16,7 @@ it.each([
     const [left, right] = [{ all: create(some) } as never, { all: create(others) } as never];
     const areEqual = some.length === others.length && some.every((item) => others.includes(item));
     expect(equalJson(left, right)).toBe(areEqual);
-    expect(equalJson(JSON.parse(historyLines([left])), right)).toBe(areEqual);
+    expect(equalJson(JSON.parse(historyLine(left)), right)).toBe(areEqual);
     expect(canonicalText(left) === canonicalText(right)).toBe(areEqual);
     expect(hashJson(left) === hashJson(right)).toBe(areEqual);
   });

@@ -6,7 +6,7 @@ import { type CommandOutcome, type ExitCode, exitCodeOf } from '../../exit-code.
 import { keepNew, sweepOutcome } from '../../output/sweep-reporting.ts';
 import { warn } from '../../output/terminal.ts';
 import type { RunFlags } from './flags.ts';
-import { checkRecording, deliverRecord, recordingFlagOf } from './recording.ts';
+import { checkRecording, deliverRecord, recordingFlagOf, recordNeededBy } from './recording.ts';
 import { prepareReports, type RunReports } from './reports.ts';
 import { type RunHooks, type RunRequest, runRequestOf, sweepOptionsOf } from './request.ts';
 import { logScenario } from './sweep-progress.ts';
@@ -59,7 +59,7 @@ async function runSeeds(
 ): Promise<Swept> {
   let saved = Promise.resolve();
   const running = sweep.start({
-    record: recordingFlagOf(flags, reader) !== null,
+    record: recordNeededBy(flags, reader),
     createStore: () => spool?.store() ?? discardingStore,
     onRun: (scenario, run) => {
       reporting.run(scenario, run);

@@ -1,7 +1,8 @@
 import { withPlainIntegers } from '../../../core/models/exact-json.ts';
 import { UsageError } from '../../../core/options/usage-error.ts';
+import { HISTORY_ONLY, type TraceWindow } from '../../../core/runner/recording/trace-window.ts';
 import type { RunRecord } from '../../../core/runner/scenario-result.ts';
-import { historyLines } from '../../../operations/store/formats/json-lines.ts';
+import { historyLine } from '../../../operations/store/formats/json-lines.ts';
 import type { SweepOutcome } from '../../../operations/sweeps/run-scenarios.ts';
 import type { TraceFormat } from '../../../report/traces/trace-format.ts';
 import { attempt, writeOutput } from '../../output/outputs.ts';
@@ -33,6 +34,12 @@ export function recordingFlagOf({ history, trace }: RecordingFlags, reader?: Rec
   return trace === undefined ? (reader?.flag ?? null) : '--trace';
 }
 
+/** Returns what a run must record. A trace can be a thousand times as large as the history, so it is kept only if it is read. */
+export function recordNeededBy({ history, trace }: RecordingFlags, reader?: RecordReader): boolean | TraceWindow {
+  if (trace !== undefined || reader !== undefined) return true;
+  return history !== undefined && HISTORY_ONLY;
+}
+
 /** A record is that of one seed, so a flag that needs it is refused for any other number of runs. */
 export function checkRecording(flag: string | null, runs: number): void {
   if (flag === null || runs === 1) return;
@@ -53,9 +60,8 @@ export async function deliverRecord(
     format.write(record.trace, results[0]!.scenario, {
       violations: [...results[0]!.runs][0]?.violations,
     });
-  const isHistory =
-    history === undefined ||
-    (await attempt(() => writeOutput(history, [withPlainIntegers(historyLines(record.history))])));
+  const lines = () => record.history.values().map(historyLine).map(withPlainIntegers);
+  const isHistory = history === undefined || (await attempt(() => writeOutput(history, lines())));
   const isTrace = trace === undefined || (await attempt(() => writeOutput(trace, chunks())));
   return isHistory && isTrace;
 }

@@ -26,6 +26,9 @@ export interface TraceWindow {
   readonly fromUs?: Microseconds | 'estimated';
 }
 
+/** A window that never begins, for a caller that reads only the history of a record. */
+export const HISTORY_ONLY: TraceWindow = { fromUs: Number.POSITIVE_INFINITY, untilUs: Number.POSITIVE_INFINITY };
+
 /** Finds the time at which a window begins. Recording the earlier rows would cost more than the run itself. */
 export class WindowStart {
   private readonly window: TraceWindow;

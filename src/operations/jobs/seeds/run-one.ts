@@ -1,4 +1,5 @@
 import { capabilitiesOf } from '../../../core/plugin/capabilities-of.ts';
+import type { TraceWindow } from '../../../core/runner/recording/trace-window.ts';
 import { runSeedInterruptibly, type SeedRun } from '../../../core/runner/run.ts';
 import type { Interruptible } from '../../../core/runner/turns.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
@@ -8,7 +9,7 @@ import { ChatterWatch } from '../programs/chatter-watch.ts';
 /** How each seed of a sweep is run. */
 export interface SeedOptions {
   readonly strict: boolean;
-  readonly record?: boolean;
+  readonly record?: boolean | TraceWindow;
   readonly withoutMetrics?: boolean;
   /** See `RunOptions`. */
   readonly awaitsRepairs?: boolean | undefined;

@@ -2,14 +2,21 @@ import { jsonText } from '../../../core/base/text/display.ts';
 import { asStored } from '../../../core/models/json.ts';
 import { presentable } from '../../../core/sim/plain-data.ts';
 
-/** Serialises rows as JSON Lines, the format of histories and traces. */
-export function jsonLines(rows: readonly unknown[]): string {
-  return rows.map((row) => `${jsonOf(row)}\n`).join('');
+/**
+ * Serialises a row of JSON Lines, the format of histories and traces. Write a whole run line by line, because its text
+ * may not fit into the heap beside its record.
+ */
+export function jsonLine(row: unknown): string {
+  return `${jsonOf(row)}\n`;
 }
 
-/** Like `jsonLines`, but keeps the entries of Maps and Sets, which `check` compares. */
-export function historyLines(events: readonly unknown[]): string {
-  return jsonLines(events.map(withEntries));
+export function jsonLines(rows: readonly unknown[]): string {
+  return rows.map(jsonLine).join('');
+}
+
+/** Like `jsonLine`, but keeps the entries of Maps and Sets, which `check` compares. */
+export function historyLine(event: unknown): string {
+  return jsonLine(withEntries(event));
 }
 
 function withEntries(event: unknown): unknown {

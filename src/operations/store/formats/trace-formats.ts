@@ -5,14 +5,14 @@ import { perfetto } from '../../../report/traces/perfetto.ts';
 import { shiviz } from '../../../report/traces/shiviz.ts';
 import { svg } from '../../../report/traces/svg.ts';
 import { rowsWithin, type TraceFormat } from '../../../report/traces/trace-format.ts';
-import { jsonLines } from './json-lines.ts';
+import { jsonLine } from './json-lines.ts';
 
 /** The formats that `--trace-format` accepts. The first is the default. */
 const traceFormats: readonly TraceFormat[] = [
   {
     name: ndjson.name,
     about: 'one JSON object per line',
-    write: (trace, _setting, part) => [jsonLines(rowsWithin(trace, part))],
+    write: (trace, _setting, part) => rowsWithin(trace, part).values().map(jsonLine),
   },
   shiviz,
   perfetto,
