@@ -31,21 +31,23 @@ const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broke
 const INTERRUPTED =
   /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|lost|abort)|(clos|lost).*conn/i;
 
-/** A proxy sends these status codes without knowing whether the server has acted. */
-const OF_GATEWAY = /^50[234]$/;
-const NAME_OF_CODE = /status|code|http$/i;
-/** The query of a URL holds the settings of a request, such as `?timeout=5s`, and not what happened to it. */
-const QUERY = /\?[\w.-]+=[\w.=&%+-]*/g;
-/** A missing key is the result of a read, and not its failure. */
-const OF_FAILURE = /^(?!404)[45]\d\d$/;
+/** A server or a proxy sends these status codes without saying whether the request has taken effect. */
+const OPEN_CODE = /(status|code|\brc|http(\/[\d.]+)?)\W{1,3}(5\d\d|408)\b/i;
+const NAME_OF_CODE = /status|code|^rc$|http$/i;
+/** A URL, a path or a member such as `"timeout":5000` describes the request, and not what happened to it. */
+const OF_REQUEST = /(\b\w+:\/\/|(?<![\w.])\/|\?(?=\w+=))[^\s"']+|"\w*timeout\w*":\s?\d+/gi;
+/** Errors of every kind may quote the limit that was in force. */
+const TIMEOUT_SETTING = /timeout\w*=/gi;
+/** The status codes of failures. A missing key is the result of a read, and not its failure. */
+const OF_FAILURE = /^(?!404)[45]\d\d\b/;
 /** Unlike `timeout`, this name cannot be that of a duration. */
 const TIMED_OUT = /timed.?out/i;
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
 const UNDONE = /rolled.?back/i;
 /** A timeout in such an error may be the server's own, after which it undoes the operation. */
-const OF_SERVER = /\block|transaction|invalid/i;
+const OF_SERVER = /\block|transaction|statement|invalid/i;
 /** Errors that say that the request had no effect. */
-const REFUSAL = /refused|rejected|denied|conflict/i;
+const REFUSAL = /refused|rejected|denied|conflict|(compare|precondition) failed|not serialize|deadlock/i;
 
 export function outcomeNamed(word: unknown): Outcome | undefined {
   if (typeof word !== 'string' && typeof word !== 'boolean') return undefined;
@@ -68,7 +70,7 @@ export function isInformative(result: unknown, argument: unknown): boolean {
 /** Says what a value of an unknown field would mean as an outcome, or returns null if it does not look like one. */
 export function resemblesOutcome(value: Json): 'success' | 'other' | null {
   if (typeof value === 'object') return null;
-  const text = String(value).replace(QUERY, '');
+  const text = String(value).replace(OF_REQUEST, '');
   if (outcomeNamed(text) === 'ok' || OTHER_SUCCESS.test(text)) return 'success';
   return isStatusText(text) || TIMEOUT.test(text) || OTHER_OUTCOME.test(text) ? 'other' : null;
 }
@@ -86,19 +88,36 @@ export function isFalse(status: Json | undefined): boolean {
   return status === false || (typeof status === 'string' && status.toLowerCase() === 'false');
 }
 
-/** Whether an error means that the client stopped waiting, or lost its connection. */
+/** The text of an error or of another field, without the parts that describe the request. */
+function textOf(value: Json | undefined): string {
+  return (typeof value === 'string' ? value : (JSON.stringify(value) ?? '')).replace(OF_REQUEST, '');
+}
+
+export function mentionsTimeout(value: Json | undefined): boolean {
+  return typeof value === 'string' && TIMEOUT.test(value) && TIMEOUT.test(textOf(value));
+}
+
+/** Whether an error says that the client stopped waiting, or lost its connection. */
 export function isInterruption(error: Json | undefined): boolean {
-  const text = (JSON.stringify(error) ?? '').replace(QUERY, '');
+  const text = textOf(error);
   const isClientTimeout = TIMEOUT.test(text) && !OF_SERVER.test(text);
   return (isClientTimeout || INTERRUPTED.test(text)) && !UNDONE.test(text);
 }
 
+/** The outcome that the error gives to false, or null if the error suggests none or both. */
+function outcomeOfFalse(error: Json | undefined): Outcome | null {
+  const text = textOf(error).replace(TIMEOUT_SETTING, '');
+  const isRefusal = [UNDONE, REFUSAL, NOT_FOUND].some((pattern) => pattern.test(text));
+  if (isRefusal === isInterruption(text)) return null;
+  return isRefusal ? 'fail' : 'info';
+}
+
 /** Whether an unknown field suggests that the client never learned the outcome. */
 export function suggestsInterruption(name: string, value: Json): boolean {
-  const text = String(value);
+  const text = textOf(value);
   if (text.toLowerCase() === 'true') return isInterruption(name);
   if (text === '1') return TIMED_OUT.test(name);
-  return OF_GATEWAY.test(text) ? NAME_OF_CODE.test(name) : isInterruption(value);
+  return OPEN_CODE.test(`${name} ${text}`) || isInterruption(value);
 }
 
 /**
@@ -116,9 +135,7 @@ export function denialOf(name: string): ((value: Json) => boolean) | null {
 
 /** Whether the outcome is false, and the error does not say whether the operation took effect. */
 export function isUnexplainedFalse(status: Json | undefined, error: Json | undefined): boolean {
-  if (!isFalse(status) || !isError(error) || isInterruption(error)) return false;
-  const text = JSON.stringify(error);
-  return ![UNDONE, REFUSAL, NOT_FOUND].some((pattern) => pattern.test(text));
+  return isFalse(status) && isError(error) && outcomeOfFalse(error) === null;
 }
 
 /** Returns the outcome of an operation that has a response, or null if the record gives none. */
@@ -143,7 +160,7 @@ export function outcomeOf(
   if (outcome === undefined)
     throw new Error(`expected the operation's outcome to be ok, fail or info, found ${shown(status)}`);
   // Unlike `fail`, false says only that the client saw no success.
-  if (isFalse(status) && isInterruption(error)) return 'info';
+  if (isFalse(status) && outcomeOfFalse(error) === 'info') return 'info';
   compareWithError(outcome, error, line, warnings);
   return outcome;
 }

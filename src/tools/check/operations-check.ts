@@ -1,5 +1,4 @@
 import { nearest } from '../../core/base/text/nearest.ts';
-import { version } from '../../core/base/version.ts';
 import { checkBank } from '../../core/checkers/check-bank.ts';
 import {
   type ConditionVerdict,
@@ -22,12 +21,13 @@ import type { Json, Model } from '../../core/models/model.ts';
 import { modelNamed } from '../../core/models/registry.ts';
 import { UsageError } from '../../core/options/usage-error.ts';
 import type { HistoryEvent } from '../../core/workloads/history.ts';
-import type { CheckReport } from '../../report/index.ts';
 import { sharedVerdict } from './ambiguity.ts';
 import { eventualConditionOf, hintsOf, stateFrom } from './hints.ts';
 import { checkIncrements, comparesResults } from './increments.ts';
+import { AMBIGUOUS_KEYS, hasKeysThroughout } from './keys.ts';
 import { warningsOf, withCauses } from './misreading.ts';
 import { CHECKING_REFUSALS, unsuccessfulOperations } from './no-success.ts';
+import { reportOf } from './operations-report.ts';
 import {
   budgetOf,
   type CheckHooks,
@@ -41,16 +41,7 @@ import {
 import { ColumnHistory } from './readers/column-history.ts';
 import type { OutcomeReading, Ties } from './readers/normalise/call-order.ts';
 import type { HistoryFile } from './readers/normalise/normaliser.ts';
-import {
-  type CheckedHistory,
-  Excerpt,
-  type HistoryCounts,
-  type HistoryPicture,
-  historyDocument,
-  historyReport,
-  pictureOf,
-  shownEvents,
-} from './report/histories/index.ts';
+import { type CheckedHistory, Excerpt, type HistoryCounts, pictureOf, shownEvents } from './report/histories/index.ts';
 import type { JudgedHistory } from './report/warnings.ts';
 import { renumbered, usesClientOrder } from './ties.ts';
 import { sortedByTime } from './time-order.ts';
@@ -62,6 +53,9 @@ const DEFAULT_BUDGET = 100_000_000;
 /** The minimum memory limit for searches. For long histories, the limit grows with the number of events. */
 const LEAST_MEMORY = 160 * 2 ** 20;
 const MEMORY_OF_EVENT = 128;
+
+const SHOWN_AS_UNKNOWN =
+  'An operation whose record leaves its effect open is shown without a response. The history fails in either case.';
 
 /** Checks a history of non-transactional operations against a model and a list of consistency conditions. */
 export class OperationsCheck {
@@ -138,12 +132,9 @@ export class OperationsCheck {
     const judgements = this.conditions.map((name) => {
       if (history.length === 0) return nothingIn(source, name);
       onProgress?.({ phase: 'check', condition: name, search: null });
-      const judge = (reading: OutcomeReading) =>
-        this.judgeWithTies(file, source, name, reading, {
-          ...options,
-          onTurn: (search) => onProgress?.({ phase: 'check', condition: name, search }),
-        });
-      return sharedVerdict(source.ambiguousOutcomes, judge('first'), () => judge('second'));
+      const onTurn: HistoryCheckOptions['onTurn'] = (search) =>
+        onProgress?.({ phase: 'check', condition: name, search });
+      return this.judgeReadings(file, source, name, { ...options, onTurn });
     });
     const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
     if (hasPassed && source.clock.contradiction !== null) this.holdsByTimes = this.passesByTimes(file, source, options);
@@ -151,6 +142,7 @@ export class OperationsCheck {
     // Both readings have the same events in the same order, and differ only in outcomes.
     const reported =
       hasFailed && source.ambiguousOutcomes?.isSecondWeaker ? this.replayed(source, 'concurrent', 'second') : history;
+    if (reported !== history) this.remarks.push(SHOWN_AS_UNKNOWN);
     const hints = hintsOf({ history: reported, model: this.model, judgements, options: this.options });
     const counts = countsOf(history, source);
     const checked: CheckedHistory = {
@@ -186,6 +178,7 @@ export class OperationsCheck {
     counts: HistoryCounts,
   ): readonly HistoryWarning[] {
     if (source.format === null) return [];
+    const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
     for (const [f, line] of source.bareFailures) this.values!.seeBareFailure(this.events!.nameInModel(f), line);
     const { firstTotal } = this.values!;
     if (firstTotal !== null && !this.conditions.some(comparesResults))
@@ -196,14 +189,13 @@ export class OperationsCheck {
       );
     for (const { event, message } of this.results!.in(this.history))
       source.warnings.add(message, this.history.lineOf(event), message);
-    if (this.values!.isBuiltIn && counts.keys > 1 && !this.model.perKey && !this.keysAreApart)
+    if (this.ignoresKeys && counts.keys > 1 && (hasPassed || !hasKeysThroughout(this.history)))
       source.warnings.addDoubt(
         'keys',
         null,
         `The keys were ignored, because a ${this.model.name} is one object. To check each key separately, use --independent.`,
       );
     const conflicting = judgements.flatMap(({ linearizability }) => linearizability?.coreEvents ?? []);
-    const hasPassed = judgements.every(({ verdict }) => verdict === 'pass');
     const misreadings = warningsOf(source, {
       conflictingLines: new Set(conflicting.map((event) => this.history.lineOf(event))),
       hasPassed,
@@ -262,6 +254,26 @@ export class OperationsCheck {
       );
     }
     return this.conditions[0] === condition;
+  }
+
+  /** A failure stands only if it holds under each reading of the outcomes and of the keys. */
+  private judgeReadings(
+    file: string,
+    source: HistoryFile,
+    name: string,
+    options: HistoryCheckOptions,
+  ): ConditionVerdict {
+    const judgeOutcomes = (how: HistoryCheckOptions) => {
+      const judge = (reading: OutcomeReading) => this.judgeWithTies(file, source, name, reading, how);
+      return sharedVerdict(source.ambiguousOutcomes, judge('first'), () => judge('second'));
+    };
+    const judgement = judgeOutcomes(options);
+    if (judgement.verdict !== 'fail' || !this.ignoresKeys || !hasKeysThroughout(this.history)) return judgement;
+    return sharedVerdict(AMBIGUOUS_KEYS, judgeOutcomes({ ...options, perKey: true }), () => judgement);
+  }
+
+  private get ignoresKeys(): boolean {
+    return this.values!.isBuiltIn && !this.model.perKey && !this.keysAreApart;
   }
 
   /** Operations with equal times are concurrent, except in a condition that uses the order of each client. */
@@ -386,32 +398,6 @@ function conditionsOf(texts: readonly string[], model: Model): readonly string[]
     if (why !== null) throw new UsageError(`The condition '${text}' does not apply to a ${model.name}: ${why}.`);
   }
   return [...new Set(texts)];
-}
-
-export function reportOf(checked: CheckedHistory, picture: HistoryPicture | null): JudgedHistory {
-  const report: CheckReport = {
-    ...judgedHistory(checked),
-    text: (how) => historyReport(checked, how),
-    document: () => historyDocument(checked, version),
-    picture,
-  };
-  const hasNothingToCheck =
-    checked.counts.ok === 0 && report.verdicts.every(({ verdict }) => verdict === 'inconclusive');
-  return { report, warnings: checked.warnings, onlyClient: checked.onlyClient, hasNothingToCheck };
-}
-
-function judgedHistory({
-  file,
-  model,
-  judgements,
-  lineOf,
-}: CheckedHistory): Pick<CheckReport, 'file' | 'model' | 'verdicts'> {
-  const verdicts = judgements.map(({ condition, verdict, detail, events, linearizability }) => {
-    const last = linearizability?.violation?.event ?? events.at(-1);
-    const line = last === undefined ? null : lineOf(last);
-    return { name: condition, verdict, detail, line };
-  });
-  return { file, model, verdicts };
 }
 
 function countsOf(history: ColumnHistory, { ignored, calls, fields }: HistoryFile): HistoryCounts {

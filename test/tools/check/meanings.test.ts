@@ -48,6 +48,15 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,PUT /x?timeout=5s: deadline exceeded', 'pass', 'pass'],
     ['ok,url', 'true,/x?timeout=5s', 'false,/x?timeout=5s', 'pass', 'fail'],
     ['committed,timedOut', 'true,false', 'false,true', 'inconclusive', 'inconclusive'],
+    ['ok,error', 'true,', 'false,409 Conflict for url: http://kv/config/timeout', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,etcdctl --command-timeout=5s returned 1', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,compare failed for session.timeout', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,canceling statement due to statement timeout', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,could not serialize access due to concurrent update', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,read tcp 10.0.0.1:2379: i/o timeout', 'pass', 'pass'],
+    ['ok,error', 'true,', 'false,Read timed out. (read timeout=5)', 'pass', 'pass'],
+    ['committed,error', 'true,', 'false,timeout; rolled back', 'pass', 'fail'],
+    ['committed,error', 'true,', 'false,502 Bad Gateway', 'pass', 'inconclusive'],
     ['level', 'info', 'error', 'fail', 'pass'],
     ['cached', 'true', 'false', 'fail', 'pass'],
     ['state', 'leader', 'follower', 'fail', 'pass'],
@@ -116,6 +125,14 @@ describe('outcomes with two readings', () => {
     ['ok,timedOut', 'true,false', 'false,false', 'fail'],
     ['ok,status', 'true,200', 'false,504', 'inconclusive'],
     ['ok,status', 'true,200', 'false,409', 'fail'],
+    ['committed,code', 'true,200', 'false,504', 'inconclusive'],
+    ['committed,code', 'true,200', 'false,409', 'fail'],
+    ['ok,status_code', 'true,200.0', 'false,500.0', 'inconclusive'],
+    ['ok,message', 'true,', 'false,Request failed with status code 504', 'inconclusive'],
+    ['ok,res', 'true,', 'false,"{""statusCode"":504}"', 'inconclusive'],
+    ['ok,options', 'true,', 'false,"{""timeout"":5000}"', 'fail'],
+    ['ok,message', 'true,', 'false,timeout=5s exceeded', 'inconclusive'],
+    ['ok,path', 'true,', 'false,/config/timeout', 'fail'],
     ['ok,latencyMs', 'true,12', 'false,504', 'fail'],
     ['ok,timed_out', 'true,0', 'false,1', 'inconclusive'],
     ['ok,timeout', 'true,1', 'false,1', 'fail'],
@@ -132,10 +149,23 @@ describe('outcomes with two readings', () => {
     ['"{""status"":409}"', 'fail'],
     ['504', 'inconclusive'],
     ['409', 'fail'],
+    ['HTTP/1.1 504', 'inconclusive'],
+    ['HTTP/1.1 409', 'fail'],
     ['timeout', 'inconclusive'],
   ])('with the response %s, make a write that was read %s', async (response, verdict) => {
     const rows = [`a,write,1,1,2,false,${response}`, 'b,read,,3,4,true,1'];
     expect(await verdictOf('client,op,value,start,end,ok,response', ...rows)).toBe(verdict);
+  });
+});
+
+describe('a counter with keys', () => {
+  it.each([
+    ['x', 1, 'inconclusive'],
+    ['x', 0, 'fail'],
+    ['', 1, 'fail'],
+  ])('whose read of %j returns %i gives the verdict %s', async (key, value, verdict) => {
+    const rows = ['a,increment,x,1,1,2', 'a,increment,y,1,3,4', `b,read,${key},${value},5,6`];
+    expect(await verdictOf('client,op,key,value,start,end', ...rows)).toBe(verdict);
   });
 });
 

@@ -17,7 +17,7 @@ import { historiesReport, worstOf } from '../../../report/reporters/histories.ts
 import type { HistoryVerdict } from '../../../report/reporters/reporter.ts';
 import type { CheckHistoryInput } from '../job.ts';
 import { type AskedModel, checkOf, inferModel } from '../model.ts';
-import { reportOf } from '../operations-check.ts';
+import { reportOf } from '../operations-report.ts';
 import type { CheckHooks, CheckOptions } from '../options.ts';
 import type { ChooseTaker } from '../readers/first-events.ts';
 import { Excerpt } from '../report/histories/index.ts';

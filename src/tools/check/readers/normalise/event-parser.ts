@@ -2,9 +2,11 @@ import { type Fields, hasUsualNames, type KnownFields } from '../../../../core/h
 import {
   compareWithError,
   isBareFalse,
+  isError,
   isFalse,
   isInterruption,
   isUnexplainedFalse,
+  mentionsTimeout,
   outcomeNamed,
   outcomeOf,
   suggestsInterruption,
@@ -14,7 +16,6 @@ import {
   eventTypes,
   type Instant,
   isNemesis,
-  type Outcome,
   type ParsedCall,
   type ParsedEvent,
 } from '../../../../core/histories/parsed-event.ts';
@@ -161,12 +162,16 @@ export class EventParser {
         line,
         `The outcome ${shown(status)} was taken as unknown, because the operation has no 'end'. Add the time of the response.`,
       );
-    const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
+    const isStated = (status ?? '') !== '';
+    const meant = !isStated && this.fields.hasFalseFlag ? false : status;
+    // Without an error, only the whole file shows whether such a flag holds the outcomes.
+    const decisive = isError(fields.error) ? meant : status;
+    const outcome = hasEnded ? outcomeOf(decisive, fields.error, line, this.warnings) : 'info';
     // This comes first, because a response may have unused fields too.
     const returned = output === undefined ? given : this.resultOf(output);
-    const cause = this.uncertaintyOf(outcome, status, fields);
+    const cause = outcome === 'info' ? undefined : this.uncertaintyOf(meant, fields);
     const mayBeUnknown = cause !== undefined;
-    if (mayBeUnknown) this.uncertainOutcome ??= { isFailure: outcome === 'fail', cause, line };
+    if (mayBeUnknown) this.uncertainOutcome ??= { isFailure: isFalse(meant), cause, line };
     const call = {
       process: this.processes.numberOf(fields.process ?? 0, 'invoke')!,
       f,
@@ -179,7 +184,7 @@ export class EventParser {
       start: started,
       end: hasEnded ? ended : null,
     };
-    this.fields.seeOutcome((outcome ?? 'ok') === 'ok', (status ?? '') !== '');
+    this.fields.seeOutcome((outcome ?? 'ok') === 'ok', isStated);
     return call;
   }
 
@@ -187,11 +192,13 @@ export class EventParser {
    * Returns the part of a record that suggests an unknown outcome instead of a success or of false. A logger may put it
    * in the error, in the response, or in a field of its own such as `message`.
    */
-  private uncertaintyOf(outcome: Outcome | null, status: Json | undefined, fields: KnownFields): Json | undefined {
-    const { error, output = null } = fields;
-    if ((outcome ?? 'ok') === 'ok')
-      return error !== undefined && isInterruption(error) ? error : this.fields.denial(outcome !== null);
-    if (outcome === 'info' || !isFalse(status)) return undefined;
+  private uncertaintyOf(status: Json | undefined, { error, output = null }: KnownFields): Json | undefined {
+    if (!isFalse(status)) {
+      const stated = outcomeNamed(status);
+      if (stated === 'fail') return undefined;
+      if (error !== undefined && isInterruption(error)) return error;
+      return mentionsTimeout(output) ? output : this.fields.denial(stated !== undefined);
+    }
     if (isUnexplainedFalse(status, error)) return error;
     return !isRecord(output) && suggestsInterruption('status', output) ? output : this.fields.interruption;
   }

@@ -6,7 +6,7 @@ import {
   meaningOf,
   unitOf,
 } from '../../../../core/histories/fields.ts';
-import { denialOf, suggestsInterruption } from '../../../../core/histories/outcomes.ts';
+import { denialOf, isFalse, suggestsInterruption } from '../../../../core/histories/outcomes.ts';
 import type { Outcome } from '../../../../core/histories/parsed-event.ts';
 import type { Json } from '../../../../core/models/model.ts';
 import { MOST_FIELDS, tooWide } from '../limits.ts';
@@ -89,6 +89,13 @@ export class FileFields {
   /** Records that a known field of the latest record was not used. */
   ignore(meaning: FieldName, value: Json | undefined): void {
     if (value !== undefined) this.note(this.sources[meaning]!, value);
+  }
+
+  /** Whether an unused field of the latest record that can replace `ok`, such as `committed`, is false. */
+  get hasFalseFlag(): boolean {
+    return this.unused.some(
+      ({ evidence, lastIgnored }) => evidence.namesSuccess && !evidence.namesResponse && isFalse(lastIgnored),
+    );
   }
 
   /** An unused field of the latest record that suggests an unknown outcome, such as `timedOut: true`. */

@@ -86,7 +86,7 @@ export class Normaliser implements RecordTaker {
         isSecondWeaker: true,
       };
     return {
-      first: `an operation had no effect when '${fields.nameOf('outcome')}' is false with an error such as ${example}`,
+      first: `an operation had no effect when its outcome is false with ${example}`,
       second: 'its outcome is unknown',
       advice: 'Instead of false, write fail for no effect, or info for an unknown outcome.',
       isSecondWeaker: true,
