@@ -2,13 +2,18 @@
 // declaration would give undefined. These edits make such a read throw, as it does in Node.
 import type { AnyNode, Identifier, Statement } from 'acorn';
 import { isTypeScript } from '../../../../io/imports.ts';
+import { nameOf } from '../bindings.ts';
 import { type Edit, insertion, replaceReference } from '../edits.ts';
-import { type Layout, statementsOf } from './layout.ts';
+import { type Layout, statementsOf, stemOf } from './layout.ts';
 
 const LEXICAL_DECLARATION = /^(export\s+)?(default\s+)?(abstract\s+)?(const(?!\s+enum\b)|let|class)\b/;
 /** The bundler gives `export default VALUE` a variable. A function declaration needs none, and stays hoisted. */
 const DEFAULT_EXPORT = /^(export\s+)?default(?![\w$\P{ASCII}])/u;
+/** The bundler's variable for `import * as`. The source map places it at the first statement of its module. */
+const NAMESPACE_OBJECT = /_exports\d*$/;
 const LEXICAL_KEYWORD = /\b(const|let)[ \t]*$/;
+const CLASS_KEYWORD = /\bclass[ \t]+$/;
+const NAME = /^[\p{ID_Continue}$]+/u;
 /** A comma that continues a declaration, unless it follows the bare names of a new one, as in `var a, b,`. */
 const NEXT_DECLARATOR = /(?<!\bvar\s[\w$\s,]*),\s*$/;
 /** Only this many characters before a node matter. A minified file is one long line. */
@@ -19,11 +24,13 @@ export class DeadZones {
   /** The variables of wrapped modules. The bundler declares them outside the wrapper, so their reads need a test. */
   private readonly guarded = new Set<string>();
   private readonly layout: Layout;
+  private readonly wrapped: ReadonlySet<string>;
   private readonly lines: ReadonlyMap<string, readonly string[]>;
 
   /** @param sources the text of each module whose early reads throw in Node */
   constructor(layout: Layout, sources: ReadonlyMap<string, string>) {
     this.layout = layout;
+    this.wrapped = new Set(layout.wrappers.values().map(({ path }) => path));
     this.lines = new Map([...sources].map(([path, text]) => [path, text.split(/\r\n|[\r\n\u2028\u2029]/)]));
     for (const statement of layout.statements) {
       const wrapper = layout.wrappers.get(statement);
@@ -41,7 +48,10 @@ export class DeadZones {
 
   private restoreDeclaration(statement: Statement): void {
     if (statement.type !== 'VariableDeclaration' || statement.kind !== 'var') return;
+    if (NAMESPACE_OBJECT.test(nameOf(statement.declarations[0]!.id))) return;
     if (!LEXICAL_DECLARATION.test(this.sourceAround(statement).after) && !this.isDefaultExport(statement)) return;
+    // One statement declares all variables of a wrapped module, and repeats a `var` that the module declares twice.
+    if (this.wrapped.has(this.layout.originOf(statement)!.path)) return;
     this.edits.push({ start: statement.start, end: statement.start + 'var'.length, text: 'let' });
   }
 
@@ -54,15 +64,22 @@ export class DeadZones {
         isLexical = false;
         continue;
       }
-      const { before } = this.sourceAround(assignment.left);
-      const startsDeclaration = LEXICAL_KEYWORD.test(before) || this.isDefaultExport(assignment.left);
+      const { left } = assignment;
+      const { before } = this.sourceAround(left);
+      const startsDeclaration = LEXICAL_KEYWORD.test(before) || this.isDefaultExport(left);
       isLexical = startsDeclaration || (isLexical && NEXT_DECLARATOR.test(before));
-      for (const name of isLexical ? namesIn(assignment.left) : []) {
+      for (const name of isLexical || this.isClass(left) ? namesIn(left) : []) {
         const flag = flagOf(name);
         this.guarded.add(name);
         this.edits.push(insertion(wrapper.start, `var ${flag};`), insertion(assignment.end, `, ${flag} = true`));
       }
     }
+  }
+
+  /** Skips the variable `_A` in which the bundler may build a class `A`, because the class reads it before it is assigned. */
+  private isClass(node: AnyNode): boolean {
+    const { before, after } = this.sourceAround(node);
+    return CLASS_KEYWORD.test(before) && stemOf(NAME.exec(after)?.[0] ?? '') === stemOf(nameOf(node));
   }
 
   /** tsx compiles a default export to a `var`, so TypeScript may read one early. */

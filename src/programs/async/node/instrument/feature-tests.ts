@@ -7,16 +7,13 @@ import { packageOf } from '../../port.ts';
 import { nameOf } from '../bindings.ts';
 import { type Edit, insertion } from '../edits.ts';
 import { globalShape, moduleShapes } from '../modules.ts';
-import type { Layout } from './layout.ts';
+import { type Layout, stemOf } from './layout.ts';
 
 const HIDE = '__system.unlessRecentStub';
 
 function recentIn({ recent, parts = {} }: Partial<Shape>): readonly string[] {
   return [...(recent?.split(' ') ?? []), ...Object.values(parts).flatMap(recentIn)];
 }
-
-/** The bundler adds a number to a name that several modules declare. */
-const stemOf = (name: string) => name.replace(/\d+$/, '');
 
 export class FeatureTests {
   readonly edits: Edit[] = [];

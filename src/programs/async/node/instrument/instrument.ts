@@ -18,7 +18,7 @@ import { FeatureTests } from './feature-tests.ts';
 import { Layout } from './layout.ts';
 import type { Modules } from './module-facts.ts';
 import { ModuleObjects } from './module-objects.ts';
-import { OwnStart } from './own-start.ts';
+import { DEFAULT_EXPORT_NAME, OwnStart } from './own-start.ts';
 import { withSloppyModules } from './sloppy-mode.ts';
 
 /**
@@ -126,11 +126,12 @@ function refusingResolve({ callee }: CallExpression): readonly Edit[] {
 
 /**
  * The bundler inserts calls that restore the names of renamed classes and functions. This function removes those calls
- * for closures, where they are slow and rarely matter.
+ * for closures, where they are slow and rarely matter. A default export is created only once, and needs its call.
  */
 function withoutNaming({ callee, arguments: [target, name] }: CallExpression, code: string): readonly Edit[] {
   const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';
   if (callee.type !== 'Identifier' || !/^__name\d*$/.test(callee.name) || !isClosure || name === undefined) return [];
+  if (name.type === 'Literal' && name.value === DEFAULT_EXPORT_NAME) return [];
   const blank = (start: number, end: number) => ({ start, end, text: code.slice(start, end).replace(/./g, ' ') });
   return [blank(callee.start, callee.end), blank(code.lastIndexOf(',', name.start), name.end)];
 }

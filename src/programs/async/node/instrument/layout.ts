@@ -71,6 +71,9 @@ export class Layout {
   }
 }
 
+/** The bundler adds a number to a name that several modules declare. */
+export const stemOf = (name: string) => name.replace(/\d+$/, '');
+
 /** Returns the statements of a function that may have been async. */
 export function statementsOf({ body }: FunctionExpression): readonly Statement[] {
   const last = body.body.at(-1);

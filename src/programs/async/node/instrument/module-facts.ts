@@ -12,6 +12,7 @@ import { declaresStrictMode } from './sloppy-mode.ts';
 
 const VITEST = `${VIRTUAL}:vitest`;
 const SOURCE_MAP_COMMENT = /[#@] sourceMappingURL=/;
+const MAY_REEXPORT = /\bexport\s*[*{]/;
 
 /** Modules are identified by the bundler's paths. */
 export interface Modules {
@@ -51,12 +52,12 @@ export function modulesOf(linked: Linked): Modules {
 
   // In an import cycle, Vitest and tsc's CommonJS give undefined for an export that is not yet initialised.
   const lenient = VITEST in inputs ? localEsModules : commonJs;
-  const cyclic = filesInCycles(new Set(lenient.map(fileOf)), metafile, directory);
+  const exposed = exposedByCycles(lenient, linked);
   // Vitest runs the body of a `describe` after the rest of its file, whereas a node runs it at once.
   const isVitestFile = (path: string) => inputs[path]!.imports.some((each) => each.path === VITEST);
-  const strict = localEsModules.filter((path) => !cyclic.has(fileOf(path)) && !isVitestFile(path));
+  const strict = localEsModules.filter((path) => !exposed.has(path) && !isVitestFile(path));
   // Vitest may load a package itself, as it does a local file.
-  const packaged = VITEST in inputs ? [] : installedInCycles(own, linked);
+  const packaged = VITEST in inputs ? [] : installedEsModules(own, linked);
   return {
     entry,
     filenames: new Map(own.map((path) => [path, pathInProject(fileOf(path), root)])),
@@ -66,18 +67,25 @@ export function modulesOf(linked: Linked): Modules {
   };
 }
 
-/**
- * Returns the installed ES modules whose order of evaluation depends on what the program imports first. The bundle of a
- * file with its own source map does not refer to that file's text, so its declarations cannot be found.
- */
-function installedInCycles(paths: readonly string[], { metafile, directory, mapped }: Linked): readonly string[] {
+/** The bundle of a file with its own source map does not refer to that file's text, so its declarations cannot be found. */
+function installedEsModules(paths: readonly string[], { metafile, directory, mapped }: Linked): readonly string[] {
+  const isReadable = (file: string) => mapped.has(file) && !SOURCE_MAP_COMMENT.test(mapped.get(file)!);
+  return paths.filter((path) => {
+    const file = resolve(directory, path);
+    return metafile.inputs[path]!.format === 'esm' && !isTypeScript(path) && isInstalled(file) && isReadable(file);
+  });
+}
+
+/** Returns the files whose exports can be read before they have run: those in an import cycle, and all that these may re-export. */
+function exposedByCycles(paths: readonly string[], { metafile, directory, mapped }: Linked): ReadonlySet<string> {
   const fileOf = (path: string) => resolve(directory, path);
-  const files = paths
-    .filter((path) => metafile.inputs[path]!.format === 'esm' && !isTypeScript(path))
-    .map(fileOf)
-    .filter((file) => isInstalled(file) && mapped.has(file) && !SOURCE_MAP_COMMENT.test(mapped.get(file)!));
-  const cyclic = filesInCycles(new Set(files), metafile, directory);
-  return paths.filter((path) => cyclic.has(fileOf(path)));
+  const cyclic = filesInCycles(new Set(paths.map(fileOf)), metafile, directory);
+  const exposed = new Set(paths.filter((path) => cyclic.has(fileOf(path))));
+  for (const path of exposed) {
+    if (!MAY_REEXPORT.test(mapped.get(fileOf(path))!)) continue;
+    for (const each of metafile.inputs[path]!.imports) if (paths.includes(each.path)) exposed.add(each.path);
+  }
+  return exposed;
 }
 
 /** Vitest accepts `import` in a CommonJS project. The imports whose names start with `<` are the bundler's own. */

@@ -5,6 +5,7 @@ import { nameOf } from '../bindings.ts';
 import { type Edit, insertion } from '../edits.ts';
 import type { Layout } from './layout.ts';
 
+export const DEFAULT_EXPORT_NAME = 'default';
 /** The functions that call their argument unless an error occurs. */
 const SCHEDULERS = ['then', 'finally', 'setTimeout', 'setImmediate', 'nextTick', 'queueMicrotask'];
 /** The nodes that keep a function for later use, instead of running it as part of the start. */
@@ -30,7 +31,11 @@ export class OwnStart {
 
   /** The bundler lists the exports of an ES module as `{ default: () => main }`. */
   onProperty({ key, value }: Record<'key' | 'value', AnyNode>): void {
-    if (nameOf(key) === 'default' && value.type === 'ArrowFunctionExpression' && value.body.type === 'Identifier')
+    if (
+      nameOf(key) === DEFAULT_EXPORT_NAME &&
+      value.type === 'ArrowFunctionExpression' &&
+      value.body.type === 'Identifier'
+    )
       this.exported.add(value.body.name);
   }
 
@@ -39,7 +44,8 @@ export class OwnStart {
     const [target, value] = node.type === 'VariableDeclarator' ? [node.id, node.init] : [node.left, node.right];
     if (value?.type !== 'Identifier') return;
     const name = nameOf(target);
-    if (target.type === 'MemberExpression' && (name === 'exports' || name === 'default')) this.exported.add(value.name);
+    if (target.type === 'MemberExpression' && (name === 'exports' || name === DEFAULT_EXPORT_NAME))
+      this.exported.add(value.name);
     else if (target.type === 'Identifier' && /_default\d*$/.test(name)) this.aliases.set(name, value.name);
   }
 
