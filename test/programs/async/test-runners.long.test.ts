@@ -65,14 +65,14 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 /** The members that define neither a test, nor a suite, nor a hook. */
 const OTHER_MEMBERS = ['length', 'name', 'prototype', 'fn', 'run', 'mock', 'snapshot', 'assert', 'getTestContext'];
 
-/** Returns code that calls each member of an installed runner's function, and asserts that only suites are entered at once. */
+/** Returns code that calls each member of an installed runner's function, and asserts that only suites are entered. */
 function callsOf(name: string, real: object): string {
   const members = Object.getOwnPropertyNames(real).filter((member) => !OTHER_MEMBERS.includes(member));
   const calls = members.map(
     (member) => `${name}.${member}${ARGUMENTS[member] ?? ''}('a', () => entered.push('${member}'));`,
   );
   const suites = name.endsWith('describe') ? members : [];
-  return `const entered = []; ${calls.join('\n')} assert.deepEqual(entered, ${JSON.stringify(suites)}); define();`;
+  return `const entered = []; ${calls.join('\n')} define(() => { assert.deepEqual(entered, ${JSON.stringify(suites)}); console.log('ran'); });`;
 }
 
 const USES = {
@@ -92,6 +92,14 @@ const USES = {
   'suites of test': "test.describe('a', () => assert.fail()); nodeTest.suite('b', () => assert.fail()); define();",
   'a suite around it that only the nodes skip':
     "test.describe('a', () => assert.fail()); node_describe('b', { skip: !process.env.SLOW }, () => define());",
+  'a constant that is declared below its suite': "describe('a', () => BELOW === 1 && define()); const BELOW = 1;",
+  'the order of suites in Vitest': `let order = '';
+    describe('a', () => { describe('b', () => { order += 'b'; }); order += 'a'; });
+    describe('c', () => order === 'fab' && define());
+    order += 'f';`,
+  'the order of suites in node:test':
+    "let isLate = false; node_describe('a', () => isLate || define()); isLate = true;",
+  'a mock function in a suite': "describe('a', () => { vi.fn().mockReturnValue(1); define(); });",
   'a function as a name': 'describe(assert.fail, () => define());',
   'the argument of a suite': "describe('a suite', (test) => { test('a test', () => {}); define(); });",
   'nested async suites':
@@ -112,6 +120,7 @@ const UNSUPPORTED = {
   'creates a mock': 'define(() => vi.fn());',
   'uses test.mock': "define(() => nodeTest.mock.method(Math, 'abs'));",
   'calls a mock': 'define(vi.fn());',
+  'calls a mock of its suite': "describe('a', () => define(vi.fn()));",
   'reads a mock': 'const { calls } = vi.fn().mock; define(() => assert.equal(calls.length, 0));',
   'asserts on a mock': 'const spy = vi.fn(); define(() => expect(spy).not.toHaveBeenCalled());',
   'leaves assertions to the runner': 'define(() => onTestFinished(() => assert.fail()));',
@@ -135,6 +144,7 @@ const STARTS = Object.fromEntries(
   ]),
 );
 const DUPLICATES = {
+  'a suite of Vitest': "define(); describe('a', () => define());",
   'a suite that only the nodes skip': "define(); node_describe('a', { skip: !process.env.SLOW }, () => define());",
   'a suite of the required node:test': "define(); require('node:test').describe('a', () => define());",
 };

@@ -53,9 +53,7 @@ export function modulesOf(linked: Linked): Modules {
   // In an import cycle, Vitest and tsc's CommonJS give undefined for an export that is not yet initialised.
   const lenient = VITEST in inputs ? localEsModules : commonJs;
   const exposed = exposedByCycles(lenient, linked);
-  // Vitest runs the body of a `describe` after the rest of its file, whereas a node runs it at once.
-  const isVitestFile = (path: string) => inputs[path]!.imports.some((each) => each.path === VITEST);
-  const strict = localEsModules.filter((path) => !exposed.has(path) && !isVitestFile(path));
+  const strict = localEsModules.filter((path) => !exposed.has(path));
   // Vitest may load a package itself, as it does a local file.
   const packaged = VITEST in inputs ? [] : installedEsModules(own, linked);
   return {
