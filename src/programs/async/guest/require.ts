@@ -70,6 +70,19 @@ export function requiredExports(namespace: Readonly<Record<string, unknown>>): u
   return Object.hasOwn(namespace, 'module.exports') ? namespace['module.exports'] : namespace;
 }
 
+type Loader = () => unknown;
+
+/** The import that each module with a top-level `await` has most recently waited for. */
+const awaitedImports = new WeakMap<Loader, Loader>();
+
+/** Loads a static import. As in Node, a module in a cycle does not wait for one that is waiting for it. */
+export function importInto(importer: Loader, imported: Loader): unknown {
+  for (let each: Loader | undefined = imported; each !== undefined; each = awaitedImports.get(each))
+    if (each === importer) return undefined;
+  awaitedImports.set(importer, imported);
+  return imported();
+}
+
 function notFound(name: string): Error {
   return Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
 }

@@ -1,5 +1,13 @@
 import { TraceMap } from '@jridgewell/trace-mapping';
-import type { AnyNode, AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
+import type {
+  AnyNode,
+  AssignmentExpression,
+  CallExpression,
+  Node,
+  Statement,
+  VariableDeclarator,
+  YieldExpression,
+} from 'acorn';
 import { loadWalker } from '../../../../io/build-tools.ts';
 import type { ProgramInfo } from '../../port.ts';
 import { Bindings, nameOf, parse } from '../bindings.ts';
@@ -65,7 +73,7 @@ export function instrument(
     ForStatement: count,
     ForOfStatement: count,
     YieldExpression(node, _, ancestors) {
-      edits.push(...locateAwait(node, ancestors));
+      edits.push(...locateAwait(node, ancestors), ...withoutCircularWait(node, ancestors, layout));
     },
     ThisExpression(_node, _, ancestors) {
       for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
@@ -105,6 +113,20 @@ function withNodeResolution({ callee }: CallExpression): readonly Edit[] {
 /** The bundler's helper for a `require` of an ES module always returns its namespace. */
 function withRequiredExports({ callee, start, end }: CallExpression): readonly Edit[] {
   return nameOf(callee) === '__toCommonJS' ? [insertion(start, '__system.requiredExports('), insertion(end, ')')] : [];
+}
+
+/** In a module that `import()` loads, the bundler awaits each static import, which never ends if they form a cycle. */
+function withoutCircularWait(
+  { argument }: YieldExpression,
+  ancestors: readonly AnyNode[],
+  layout: Layout,
+): readonly Edit[] {
+  if (argument?.type !== 'CallExpression' || argument.callee.type !== 'Identifier') return [];
+  const { start, end, callee } = argument;
+  const importer = layout.esLoaders.has(callee.name) ? layout.wrapperAround(ancestors) : undefined;
+  return importer === undefined
+    ? []
+    : [{ start, end, text: `__system.importInto(${importer.loader}, ${callee.name})` }];
 }
 
 /** The bundler turns an `import()` that it cannot resolve into `Promise.resolve().then(() => __toESM(__require(name)))`. */

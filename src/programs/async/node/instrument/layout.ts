@@ -30,6 +30,8 @@ export class Layout {
   /** The top-level statements of the modules. */
   readonly statements: readonly Statement[];
   readonly wrappers: ReadonlyMap<AnyNode, Wrapper>;
+  /** The loaders of the wrapped ES modules. */
+  readonly esLoaders: ReadonlySet<string>;
   private readonly map: TraceMap;
   private readonly topLevel: ReadonlySet<AnyNode>;
 
@@ -43,6 +45,8 @@ export class Layout {
     this.statements = statementsOf(this.outer);
     this.topLevel = new Set(this.statements);
     this.wrappers = new Map(this.statements.flatMap((each) => wrapperIn(each).map((wrapper) => [each, wrapper])));
+    const esModules = this.wrappers.values().filter(({ kind }) => kind === '__esm');
+    this.esLoaders = new Set(esModules.map(({ loader }) => loader));
     this.map = map;
   }
 
