@@ -29,7 +29,7 @@ const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist|no rows|: nil\b/i;
 const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broken pipe|\beof\b|cancel|closed/i;
 /** Errors after which the request may have arrived. A refused connection is not one of them. */
 const INTERRUPTED =
-  /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|lost|abort)|(clos|lost).*conn/i;
+  /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|los[st]|abort|terminat)|(clos|lost).*conn/i;
 
 /** A server or a proxy sends these status codes without saying whether the request has taken effect. */
 const OPEN_CODE = /(status|code|\brc|http(\/[\d.]+)?)\W{1,3}(5\d\d|408)\b/i;
@@ -43,7 +43,7 @@ const OF_FAILURE = /^(?!404)[45]\d\d\b/;
 /** Unlike `timeout`, this name cannot be that of a duration. */
 const TIMED_OUT = /timed.?out/i;
 /** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
-const UNDONE = /rolled.?back/i;
+const UNDONE = /(?<!(may|might|could) (have been|be) )rolled.?back/i;
 /** A timeout in such an error may be the server's own, after which it undoes the operation. */
 const OF_SERVER = /\block|transaction|statement|invalid/i;
 /** Errors that say that the request had no effect. */

@@ -189,7 +189,7 @@ export class OperationsCheck {
       );
     for (const { event, message } of this.results!.in(this.history))
       source.warnings.add(message, this.history.lineOf(event), message);
-    if (this.ignoresKeys && counts.keys > 1 && (hasPassed || !hasKeysThroughout(this.history)))
+    if (this.ignoresKeys && counts.keys > 1 && !hasKeysThroughout(this.history))
       source.warnings.addDoubt(
         'keys',
         null,
@@ -256,7 +256,7 @@ export class OperationsCheck {
     return this.conditions[0] === condition;
   }
 
-  /** A failure stands only if it holds under each reading of the outcomes and of the keys. */
+  /** A verdict stands only if it holds under each reading of the outcomes and of the keys. */
   private judgeReadings(
     file: string,
     source: HistoryFile,
@@ -268,7 +268,7 @@ export class OperationsCheck {
       return sharedVerdict(source.ambiguousOutcomes, judge('first'), () => judge('second'));
     };
     const judgement = judgeOutcomes(options);
-    if (judgement.verdict !== 'fail' || !this.ignoresKeys || !hasKeysThroughout(this.history)) return judgement;
+    if (judgement.verdict === 'inconclusive' || !this.ignoresKeys || !hasKeysThroughout(this.history)) return judgement;
     return sharedVerdict(AMBIGUOUS_KEYS, judgeOutcomes({ ...options, perKey: true }), () => judgement);
   }
 

@@ -23,7 +23,9 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,lock wait timeout; transaction rolled back', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,connect ECONNREFUSED 10.0.0.1:2379', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,canceling statement due to lock timeout', 'pass', 'inconclusive'],
-    ['ok,error', 'true,', 'false,ConnectionLoss', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,ConnectionLoss', 'pass', 'pass'],
+    ['ok,error', 'true,', 'false,Connection terminated unexpectedly', 'pass', 'pass'],
+    ['ok,error', 'true,', 'false,timeout; the transaction may have been rolled back', 'pass', 'inconclusive'],
     ['ok,error', 'true,', 'false,502 Bad Gateway', 'pass', 'inconclusive'],
     ['outcome,error', 'ok,', 'fail,502 Bad Gateway', 'pass', 'fail'],
     ['outcome,error', 'ok,', 'info,502 Bad Gateway', 'pass', 'pass'],
@@ -118,7 +120,7 @@ describe('outcomes with two readings', () => {
   });
 
   it.each([
-    ['ok,error', 'true,', 'false,ConnectionLoss', 'inconclusive'],
+    ['ok,error', 'true,', 'false,fetch failed', 'inconclusive'],
     ['ok,error', 'true,', 'false,rolled back', 'fail'],
     ['ok,message', 'true,', 'false,request timed out', 'inconclusive'],
     ['ok,timedOut', 'true,false', 'false,true', 'inconclusive'],
@@ -162,6 +164,7 @@ describe('a counter with keys', () => {
   it.each([
     ['x', 1, 'inconclusive'],
     ['x', 0, 'fail'],
+    ['x', 2, 'inconclusive'],
     ['', 1, 'fail'],
   ])('whose read of %j returns %i gives the verdict %s', async (key, value, verdict) => {
     const rows = ['a,increment,x,1,1,2', 'a,increment,y,1,3,4', `b,read,${key},${value},5,6`];
