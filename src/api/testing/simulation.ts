@@ -27,7 +27,7 @@ export function callerOf(called: (...args: never[]) => unknown): string {
  */
 export async function runSimulation(name: string, setup: SimulationSetup, file: string, signal: AbortSignal) {
   const {
-    hosts,
+    hosts = {},
     env,
     transactions,
     replace,

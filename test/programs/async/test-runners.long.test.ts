@@ -97,6 +97,11 @@ const USES = {
     describe('a', () => { describe('b', () => { order += 'b'; }); order += 'a'; });
     describe('c', () => order === 'fab' && define());
     order += 'f';`,
+  'values that async suites set later': `let order = '';
+    describe('a', async () => { define(() => order === 'abc' && console.log('ran')); describe('b', () => { order += 'b'; });
+      await new Promise((resolve) => setTimeout(resolve, 5)); vi.fn(); order += 'a'; });
+    describe('c', () => { order += 'c'; });`,
+  'no hosts': "simulation('inside', {}, () => console.log('ran'));",
   'the order of suites in node:test':
     "let isLate = false; node_describe('a', () => isLate || define()); isLate = true;",
   'a mock function in a suite': "describe('a', () => { vi.fn().mockReturnValue(1); define(); });",

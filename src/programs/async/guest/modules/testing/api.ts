@@ -39,7 +39,7 @@ export interface SimulationSetup {
    * The program of each host. The names are also host names, as in `http://payments:3000`. An object describes
    * a real program, as a role of a scenario does: `{ system: 'postgres' }` or `{ run: ['python3', './api.py'] }`.
    */
-  readonly hosts: Readonly<Record<string, HostProgram | Readonly<Record<string, unknown>>>>;
+  readonly hosts?: Readonly<Record<string, HostProgram | Readonly<Record<string, unknown>>>>;
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   readonly transactions?: 'serial';
   readonly replace?: Readonly<Record<string, string | null | false>>;

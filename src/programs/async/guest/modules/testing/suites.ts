@@ -3,7 +3,7 @@ import { system } from '../support.ts';
 
 type SuiteBody = () => unknown;
 
-/** The completions of the suites that have been entered. */
+/** The completions of the suites that were entered at once. */
 export const suites: Promise<unknown>[] = [];
 const deferred: SuiteBody[] = [];
 let isEnteringDeferred = false;
@@ -18,14 +18,18 @@ export function deferSuite(body: SuiteBody): void {
   deferred.push(body);
 }
 
-/** Enters each deferred suite, and then the suites within it, before the next one. */
-export function enterDeferredSuites(): void {
+/** As in Vitest, each body runs to its end, then the suites within it, and then the next one. */
+export async function enterDeferredSuites(): Promise<void> {
   for (const body of deferred.splice(0)) {
     isEnteringDeferred = true;
-    void enterSuite(body);
+    await body();
     isEnteringDeferred = false;
-    enterDeferredSuites();
+    await enterDeferredSuites();
   }
+}
+
+export function hasDeferredSuites(): boolean {
+  return deferred.length > 0;
 }
 
 /** Whether the file or one of its suites is still defining tests. */
