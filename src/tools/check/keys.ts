@@ -1,7 +1,7 @@
 import type { History } from '../../core/workloads/history.ts';
 import type { Ambiguity } from './ambiguity.ts';
 
-/** In the history of a counter, a set or a queue, a key may name the object, or something else such as a message. */
+/** If the model is one object, as a counter is, a key may name one of several, or something else such as a request. */
 export const AMBIGUOUS_KEYS: Ambiguity = {
   first: 'each key is a separate object',
   second: 'the keys are ignored',
