@@ -97,10 +97,17 @@ const USES = {
     describe('a', () => { describe('b', () => { order += 'b'; }); order += 'a'; });
     describe('c', () => order === 'fab' && define());
     order += 'f';`,
-  'values that async suites set later': `let order = '';
-    describe('a', async () => { define(() => order === 'abc' && console.log('ran')); describe('b', () => { order += 'b'; });
-      await new Promise((resolve) => setTimeout(resolve, 5)); vi.fn(); order += 'a'; });
-    describe('c', () => { order += 'c'; });`,
+  'values that its async suite sets later': `let order = '';
+    describe('a', async () => {
+      define(() => order === 'ab' && console.log('ran'));
+      describe('b', () => { order += 'b'; });
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      vi.fn();
+      order += 'a';
+    });`,
+  'other suites that never end': `describe('a', () => new Promise(() => {}));
+    describe('b', async () => { await 0; describe('c', () => define()); });
+    describe('d', () => new Promise(() => {}));`,
   'no hosts': "simulation('inside', {}, () => console.log('ran'));",
   'the order of suites in node:test':
     "let isLate = false; node_describe('a', () => isLate || define()); isLate = true;",
