@@ -29,7 +29,7 @@ const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist|no rows|: nil\b/i;
 const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broken pipe|\beof\b|cancel|closed/i;
 /** Errors after which the request may have arrived. A refused connection is not one of them. */
 const INTERRUPTED =
-  /reset by peer|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(reset|clos|los[st]|abort|terminat)|(clos|lost).*conn/i;
+  /(conn|socket|stream)[^,;]*reset|reset\W(by peer|(the )?(conn|stream))|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|los[st]|abort|terminat)|(clos|lost).*conn/i;
 
 /** A server or a proxy sends these status codes without saying whether the request has taken effect. */
 const OPEN_CODE = /(status|code|\brc|http(\/[\d.]+)?)\W{1,3}(5\d\d|408)\b/i;

@@ -21,6 +21,7 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,connection reset by peer', 'pass', 'pass'],
     ['ok,error', 'true,', 'false,read ECONNRESET', 'pass', 'pass'],
     ['ok,error', 'true,', 'false,password reset required', 'pass', 'inconclusive'],
+    ['ok,error', 'true,', 'false,too many connections; reset in 60s', 'pass', 'inconclusive'],
     ['ok,error', 'true,', 'false,conflict', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,lock wait timeout; transaction rolled back', 'pass', 'fail'],
     ['ok,error', 'true,', 'false,connect ECONNREFUSED 10.0.0.1:2379', 'pass', 'fail'],
