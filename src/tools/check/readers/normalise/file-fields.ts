@@ -30,8 +30,6 @@ interface Field {
   varies: boolean;
   readonly evidence: OutcomeEvidence;
   readonly deniesSuccess: ((value: Json) => boolean) | null;
-  /** Whether the field has given an operation a second reading. */
-  isCited: boolean;
 }
 
 /** Resolves the field names of one file, and remembers the fields whose values were not used. */
@@ -177,9 +175,7 @@ export class FileFields {
     );
     return {
       doubtful: ignored.filter(isDoubtful).map(({ name }) => name),
-      harmless: ignored
-        .filter((field) => !isDoubtful(field) && !isSameEverywhere(field) && !field.isCited)
-        .map(({ name }) => name),
+      harmless: ignored.filter((field) => !isDoubtful(field) && !isSameEverywhere(field)).map(({ name }) => name),
     };
   }
 
@@ -231,7 +227,6 @@ export class FileFields {
       varies: false,
       evidence: new OutcomeEvidence(prefix + name, meaningOf(name) !== null),
       deniesSuccess: denialOf(prefix + name),
-      isCited: false,
     };
     // The limit bounds the memory for records whose field names are data.
     if (this.fields.size < MOST_FIELDS) this.fields.set(field.name, field);
@@ -240,7 +235,5 @@ export class FileFields {
 }
 
 function cited(field: Field | undefined): Json | undefined {
-  if (field === undefined) return undefined;
-  field.isCited = true;
-  return { [field.name]: field.lastIgnored };
+  return field && { [field.name]: field.lastIgnored };
 }
